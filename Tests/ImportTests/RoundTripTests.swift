@@ -49,6 +49,29 @@ import Testing
         try expectReturn(of: Self.withoutWhatNoServerShows(desired), "calm")
     }
 
+    /// The block `pooler` came later than manifests with a service of that name, and `validate` refused them.
+    @Test(
+        "a service may have the name of a part that the manifest lacks, and comes back as a service",
+        arguments: Components.known.map { $0.service }.filter { $0 != HAProxy.service })
+    func nameOfAPart(name: ServiceName) throws {
+        let text = """
+            apiVersion: matriarch/v1
+            kind: Cluster
+            name: shop
+            nodes: { db-1: { address: 10.0.0.1 } }
+            secrets: { superuser: { env: A }, replication: { env: B } }
+            etcd: { image: "etcd:3.5.33", members: { etcd-1: { node: db-1 } } }
+            postgres: { image: "spilo-17:4.0-p3", database: shop, replicas: 1 }
+            haproxy: { image: "haproxy:3.0", nodes: [db-1] }
+            services: { \(name): { image: "mine:1" } }
+
+            """
+        let decoded = ManifestDecoder.decode(Array(text.utf8), file: "own")
+        try expectReturn(of: try #require(decoded.clusters.first, "\(decoded.problems)"), "own")
+        let both = ManifestDecoder.decode(Array("\(text)\(name): {}\n".utf8), file: "both")
+        #expect(both.problems.contains { $0.description.contains("services.\(name) has the name") })
+    }
+
     private static func withoutWhatNoServerShows(_ desired: Desired) -> Desired {
         var desired = desired
         // Its store is elsewhere, and who may read it stands nowhere.

@@ -270,12 +270,14 @@ package struct ManifestDraft {
         let name = place.address.service.rawValue
         if members[MemberName(name)] != nil { return ["postgres", "members", name] }
         if etcd[EtcdName(name)] != nil { return ["etcd", "members", name] }
-        return Self.isComponent(place.address.service) ? [name] : keys(ofService: name)
+        return isComponent(place.address.service) ? [name] : keys(ofService: name)
     }
 
-    /// Whether a component's container has this name.
-    static func isComponent(_ service: ServiceName) -> Bool {
-        Components.known.contains { $0.service == service && $0 is any Component.Type }
+    /// Whether the containers of this name are a component's.
+    func isComponent(_ service: ServiceName) -> Bool {
+        guard let kind = Components().kind(of: service) as? any Component.Type else { return false }
+        return kind.program == nil
+            || (others[service] ?? []).contains { $0.container.command == kind.program }
     }
 }
 

@@ -80,6 +80,8 @@ extension DeclaredPart {
     package func promises(_ look: Look) -> [Promise] { [] }
     package static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field? { nil }
 
+    /// Whether a service may have its name, in a manifest without this part.
+    static var lendsName: Bool { (self as? any Component.Type).map { $0.program != nil } ?? true }
     var service: ServiceName { Self.service }
     func addresses(in desired: Desired) -> [ContainerAddress] {
         nodes(in: desired).map { ContainerAddress(service, on: $0) }
@@ -92,6 +94,9 @@ package protocol Component: DeclaredPart {
     static var isWayIn: Bool { get }
     /// How long a running one may take to stop, where it would wait for its last sessions.
     static var patience: Duration? { get }
+    /// What its container runs. That tells it from a service of the same name, which people may have had before
+    /// there was this part. `nil`: no service may have its name.
+    static var program: [String]? { get }
 
     /// - Parameter block: what `keys` need not name.
     init(_ block: Block, _ view: View)
@@ -119,6 +124,7 @@ package protocol Component: DeclaredPart {
 extension Component {
     package static var isWayIn: Bool { false }
     package static var patience: Duration? { nil }
+    package static var program: [String]? { nil }
     package init(_ view: View) { self.init(Block(view), view) }
     package func nodes(in desired: Desired) -> [NodeName] { nodes }
     package var ports: [ComponentPort] { [] }

@@ -9,11 +9,7 @@ extension ManifestDraft {
     /// can say.
     fileprivate mutating func poolerBlock() -> ManifestTree.Field? {
         let places = inUse(others[Pooler.service] ?? [])
-        guard let place = places.first else { return nil }
-        guard places.allSatisfy({ $0.container.managedBy != nil }) else {
-            note("pooler \(staysAsItIs(places))", at: [])
-            return nil
-        }
+        guard let place = places.first, isComponent(Pooler.service) else { return nil }
         addPassword(at: place)
         let standard = Pooler(
             image: ImageReference(""), nodes: places.map(\.address.node))
@@ -71,9 +67,10 @@ extension ManifestDraft {
         let ports = free.flatMap { port in
             port == standard ? nil : " with ports: { write: \(port), read: \(port + 1) }"
         }
+        let hasItsName = places.contains { $0.address.service == Pooler.service }
         return
             "is a PgBouncer of your own, and stays as it is. A switchover cuts off its clients. To"
-            + " have them wait instead, add the block pooler\(ports ?? "") to the manifest, and let"
-            + " them connect there"
+            + " have them wait instead, \(hasItsName ? "give it another name, " : "")add the block"
+            + " pooler\(ports ?? "") to the manifest, and let them connect there"
     }
 }

@@ -9,6 +9,8 @@ package struct Pooler: Component {
     package static let isWayIn = true
     /// For transactions that are under way. Nobody new is let in meanwhile.
     package static let patience: Duration? = .seconds(10)
+    /// Public images differ in what they make of variables, and in who runs it.
+    package static let program: [String]? = ["sh", "\(PoolerText.folder)/start"]
     /// The role that looks up the passwords of others. A PgBouncer of somebody else may have a role `pgbouncer`.
     static let role = "matriarch_pooler"
     static let secret = SecretName("pooler")
@@ -85,8 +87,7 @@ package struct Pooler: Component {
         container.mounts = [
             VolumeMount(source: .path("pooler"), target: PoolerText.folder, isReadOnly: true)
         ]
-        // Public images differ in what they make of variables, and in who runs it.
-        container.entrypoint = ["sh", "\(PoolerText.folder)/start"]
+        container.entrypoint = Self.program
     }
 
     package func variables(for container: ContainerSpec) -> [String: Template] {

@@ -64,7 +64,7 @@ extension ManifestDraft {
     mutating func servicesBlock() -> ManifestTree.Field? {
         let services = others.sorted { $0.key < $1.key }.compactMap {
             name, places -> ManifestTree.Field? in
-            Self.isComponent(name) || isSupabase(name.rawValue) ? nil : service(places, nil)
+            isComponent(name) || isSupabase(name.rawValue) ? nil : service(places, nil)
         }
         return services.isEmpty ? nil : .init("services", services)
     }
@@ -92,7 +92,7 @@ extension ManifestDraft {
                 at: keys(of: place))
         }
         let after = (container.extras?.dependsOn ?? []).filter { other in
-            others[other] != nil && !Self.isComponent(other)
+            others[other] != nil && !isComponent(other)
                 && kind?.comesAfter.contains { $0.rawValue == other.rawValue } != true
         }
         fields += [
