@@ -64,7 +64,7 @@ struct ClusterSimulation: Sendable {
             let end = await Process(
                 desired: story.desired, controller: controller, judge: judge,
                 isUnattended: isUnattended
-            ).run()
+            ).runInCalm()
             log.append(end.description)
             let violations = world.look { $0.oracle.violations }
             guard violations.isEmpty else { return violations + log }
@@ -118,7 +118,7 @@ struct ClusterSimulation: Sendable {
             let end = await Process(
                 desired: story.desired, goal: goal, controller: Controller(200 + round, in: world),
                 judge: judge, isUnattended: isUnattended
-            ).run()
+            ).runInCalm()
             log.append("\(goal): \(end.description)")
             let violations = world.look { $0.oracle.violations }
             guard violations.isEmpty else { return violations + log }

@@ -28,6 +28,9 @@ struct Process: Sendable {
         var blueprint: Blueprint?
         /// Something may come right by itself.
         var isPatient = false
+        /// The worst that a plan of it said of a step, and what came of it.
+        var announced = Disruption.none
+        var felt = Felt()
 
         /// What the first plan says.
         fileprivate mutating func learn(_ shown: Look) {
@@ -108,6 +111,8 @@ struct Process: Sendable {
                 end.withLock { $0.learn(look) }
             case .begins(let look):
                 watched.withLock { $0 = Watched(look) }
+                let worst = look.plan.steps.map(\.disruption).max() ?? .none
+                end.withLock { $0.announced = max($0.announced, worst) }
                 begins(look, interrupt)
             case .ended(let report): watched.withLock { $0?.report = report }
             case .nothingWasLeft: end.withLock { $0.failure = "somebody else did it" }

@@ -109,6 +109,7 @@ extension World {
             hasher.combine(instance.activity)
             hasher.combine(instance.isMadeAnew(at: now))
             hasher.combine(instance.lag)
+            hasher.combine(instance.patroniReturns)
             hasher.combine((instance.dump?.until ?? .zero) > now)
             hasher.combine(instance.applied == dcs.wanted)
             if let mood = moods[member], mood.until > now { hasher.combine(mood.until) }

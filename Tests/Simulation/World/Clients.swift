@@ -11,19 +11,26 @@ struct WaitingClients: Sendable {
     var isLetGo = false
     /// Which start of which leader they were served by.
     var leader: String
+    var since: Duration
+    /// The container ends the pause by itself, before the command ends.
+    var isPaused = true
 }
 
 extension World {
     mutating func passClientTime() {
         for node in nodes {
             guard let clients = waiting[node] else { continue }
+            if clients.isPaused, hasNewLeader(from: node) || now - clients.since >= .seconds(45) {
+                tell("clients on \(node) go on")
+                waiting[node]?.isPaused = false
+            }
             let isHeard = controllers[clients.controller]?.isAlive == true && logsInto(node)
             if isHeard, !clients.isLetGo {
                 waiting[node]?.heardAt = now
             } else if isHeard || now - clients.heardAt >= Hold.patience
                 || servers[node]?.isUp != true
             {
-                tell("clients on \(node) go on")
+                if waiting[node]?.isPaused == true { tell("clients on \(node) go on") }
                 waiting[node] = nil
             }
         }
@@ -37,7 +44,7 @@ extension World {
             version
             PgBouncer 1.26.2
             key|value
-            paused|\(waiting[node] == nil ? "no" : "yes")
+            paused|\(waiting[node]?.isPaused == true ? "yes" : "no")
             database|user|cl_active|cl_waiting|sv_idle|maxwait
             app|shop|1|0|1|0
 
@@ -67,7 +74,7 @@ extension Controller {
                 guard world.controllers[number]?.isAlive == true, world.logsInto(node) else {
                     return nil
                 }
-                return world.hasNewLeader(from: node)
+                return world.waiting[node]?.isPaused != true
             }
             guard let isThere else { throw .unreachable("no route to host") }
             if isThere { return CommandResult(status: .exited(0)) }
@@ -94,7 +101,8 @@ extension Controller {
             guard world.waiting[node] == nil else { return false }
             world.tell("clients on \(node) wait")
             world.waiting[node] = WaitingClients(
-                controller: number, heardAt: world.now, leader: world.startOfLeader)
+                controller: number, heardAt: world.now, leader: world.startOfLeader,
+                since: world.now)
             return true
         }
         guard let isHeld else { throw .unreachable("no route to host") }

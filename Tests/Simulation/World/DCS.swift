@@ -81,7 +81,7 @@ struct DataDirectory: Sendable {
     var needsRewind = false
 }
 
-/// Patroni and Postgres in one running container.
+/// Patroni and Postgres in one running container: two processes, of which each may die alone.
 struct Instance: Sendable {
     enum Activity: Hashable, Sendable {
         /// The REST does not answer yet.
@@ -108,6 +108,8 @@ struct Instance: Sendable {
         case steppingDown(until: Duration)
         /// `POST /restart`, in the role that it had.
         case restarting(until: Duration, leads: Bool)
+        /// Postgres crashed, and replays its log. Its Patroni keeps the key, if it had it.
+        case recovering(until: Duration, leads: Bool)
         /// Its data does not start.
         case failing
     }
@@ -130,6 +132,8 @@ struct Instance: Sendable {
     }
     /// How often Postgres was restarted in its container.
     var restarts = 0
+    /// Its Patroni has died, and Spilo starts it again then. Postgres goes on as it was.
+    var patroniReturns: Duration?
 
     init(node: NodeName, activity: Activity) {
         self.node = node
@@ -143,19 +147,21 @@ struct Instance: Sendable {
             .steppingDown:
             true
         case .booting, .idle, .bootstrapping, .cloning, .starting, .rewinding, .restarting,
-            .failing:
+            .recovering, .failing:
             false
         }
     }
     /// It says that it does not take anybody yet.
     var isStarting: Bool {
         switch activity {
-        case .starting, .restarting: true
+        case .starting, .restarting, .recovering: true
         default: false
         }
     }
     var isFollowing: Bool { activity == .following }
     var isLeading: Bool { activity == .leading }
     /// Nothing about it changes by itself.
-    var isStill: Bool { (isFollowing && !isHeld && lag == 0) || isLeading }
+    var isStill: Bool {
+        patroniReturns == nil && ((isFollowing && !isHeld && lag == 0) || isLeading)
+    }
 }

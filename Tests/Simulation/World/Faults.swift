@@ -13,6 +13,8 @@ struct Faults: Sendable {
     /// just the right moment, and chance alone comes there once in ten thousand stories.
     var theme: Int?
     static let kinds = 0...27
+    /// Only as a theme or a strike: Postgres or Patroni dies alone.
+    static let crashes = 28...29
     /// Trouble at a moment of its own: right after one of our own acts.
     var strike: Strike?
 
@@ -111,6 +113,8 @@ extension World {
         case 24: reinitializeByHand()
         case 25: killEtcdButOne()
         case 26: dump(member)
+        case 28: crashPostgres(of: member)
+        case 29: crashPatroni(of: member)
         default: heal()
         }
     }

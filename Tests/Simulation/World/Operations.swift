@@ -285,6 +285,7 @@ extension World {
         servers[address.node]?.containers[address.service]?.finishedAt = end
         servers[address.node]?.containers[address.service]?.isLooping = false
         if case .postgres(let member) = container.spec.role {
+            sendLastRows(of: member)
             instances[member] = nil
             guard hasQuorum(from: address.node) else { return }
             dcs.members[member] = nil

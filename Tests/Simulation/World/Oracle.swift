@@ -133,6 +133,8 @@ struct Oracle: Sendable {
     }
 
     func isHealthyCopy(_ member: MemberName, _ instance: Instance, in world: World) -> Bool {
+        // Nobody could promote it.
+        guard instance.patroniReturns == nil else { return false }
         if world.dcs.leader == member {
             if case .promoting = instance.activity { return true }
             return instance.isLeading

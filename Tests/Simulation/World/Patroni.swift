@@ -11,6 +11,10 @@ extension World {
         let names = instances.keys
         for member in names {
             guard let node = instances[member]?.node else { continue }
+            if instances[member]?.patroniReturns != nil {
+                passWithoutPatroni(member)
+                continue
+            }
             if hasQuorum(from: node) { pass(member) } else { passWithoutEtcd(member) }
         }
         guard hasQuorum else { return }
@@ -35,15 +39,15 @@ extension World {
         guard var instance = instances[member] else { return }
         switch instance.activity {
         case .booting(let until) where now >= until: instance.activity = .idle
-        case .leading, .promoting, .restarting(_, leads: true):
+        case .leading, .promoting, .restarting(_, leads: true), .recovering(_, leads: true):
             // A turn of its loop, and what that waits for an answer.
             if now - instance.dcsSeen > .seconds(18) {
                 instance.activity = .detached
             } else if case .promoting(let until) = instance.activity, now >= until {
                 instance.activity = .leading
             }
-        case .restarting(let until, leads: false) where now >= until:
-            instance.activity = .detached
+        case .restarting(let until, leads: false), .recovering(let until, leads: false):
+            if now >= until { instance.activity = .detached }
         case .following where dcs.leader.flatMap { instances[$0] }.map { !$0.isLeading } ?? true:
             instance.activity = .detached
         case .following:
@@ -104,7 +108,8 @@ extension World {
             data[key]?.needsRewind = false
             instance.activity = .starting(until: now + .seconds(1))
         case .promoting(let until) where now >= until: instance.activity = .leading
-        case .restarting(let until, let leads) where now >= until:
+        case .restarting(let until, let leads) where now >= until,
+            .recovering(let until, let leads) where now >= until:
             instance.applied = dcs.wanted
             instance.activity =
                 leads && dcs.leader == member ? .leading : .starting(until: now + .seconds(1))
@@ -181,6 +186,9 @@ extension World {
 
     private mutating func take(lead member: MemberName, _ instance: inout Instance) {
         tell("\(member) takes the lead")
+        let lost = log.promote(member)
+        if lost > 0 { tell("\(lost) confirmed rows are lost") }
+        writers.felt.lostRows += lost
         dcs.leader = member
         dcs.lastLeader = member
         dcs.leaderSeen = now
@@ -195,8 +203,8 @@ extension World {
     private mutating func keepLeaderKey() {
         guard let leader = dcs.leader else { return }
         switch instances[leader]?.activity {
-        case .leading, .promoting, .restarting(_, leads: true):
-            if let node = instances[leader]?.node, hasQuorum(from: node) {
+        case .leading, .promoting, .restarting(_, leads: true), .recovering(_, leads: true):
+            if let its = instances[leader], its.answers, hasQuorum(from: its.node) {
                 dcs.leaderSeen = now
                 return
             }
@@ -228,7 +236,8 @@ extension World {
     private mutating func performSwitchover() {
         guard let pending = dcs.switchover, now >= pending.due else { return }
         dcs.switchover = nil
-        guard pending.works, dcs.leader == pending.from, instances[pending.from]?.isLeading == true
+        guard pending.works, dcs.leader == pending.from, instances[pending.from]?.isLeading == true,
+            instances[pending.from]?.answers == true
         else { return }
         move(from: pending.from, to: pending.to)
     }
@@ -236,9 +245,11 @@ extension World {
     /// The leader hands over to a follower, if it still is one and can take the key.
     mutating func move(from: MemberName, to: MemberName) {
         guard var candidate = instances[to], candidate.isFollowing, !candidate.isHeld,
+            candidate.answers, instances[from]?.patroniReturns == nil,
             candidate.tags["nofailover"] != .bool(true), !dcs.isSynchronous || dcs.sync == to,
             hasQuorum(from: candidate.node)
         else { return }
+        sendLastRows(of: from)
         instances[from]?.activity = .steppingDown(
             until: now + .milliseconds(seed.number(300...2500)))
         // It starts anew, as a replica's.
@@ -258,8 +269,10 @@ extension World {
                 && (!dcs.isSynchronous || dcs.sync == nil || dcs.sync == $0.key
                     || $0.key == dcs.lastLeader)
         }
+        // Whoever has most of the log.
+        let most = candidates.compactMap { log.copies[$0.key] }.max()
         guard
-            let best = candidates.min(by: {
+            let best = candidates.filter({ log.copies[$0.key] == most }).min(by: {
                 ($0.value.lag, $0.key.rawValue) < ($1.value.lag, $1.key.rawValue)
             })
         else { return }
@@ -287,7 +300,7 @@ extension World {
 
 extension Instance {
     /// The REST answers.
-    var answers: Bool { if case .booting = activity { false } else { true } }
+    var answers: Bool { if case .booting = activity { false } else { patroniReturns == nil } }
     /// Its data is being cloned or wound back: cut short, it is worth nothing.
     func isMadeAnew(at now: Duration) -> Bool {
         switch activity {
@@ -298,7 +311,7 @@ extension Instance {
     var isCloning: Bool { if case .cloning = activity { true } else { false } }
     var isBootstrapping: Bool { if case .bootstrapping = activity { true } else { false } }
     fileprivate var mayLead: Bool {
-        guard tags["nofailover"] != .bool(true) else { return false }
+        guard answers, tags["nofailover"] != .bool(true) else { return false }
         switch activity {
         case .following, .idle, .detached, .reattaching: return true
         default: return false

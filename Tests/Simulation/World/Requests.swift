@@ -139,6 +139,7 @@ extension World {
             // Lost on its way.
             return reply(200, "", after: takes, isLost: true)
         }
+        sendLastRows(of: member)
         instances[member]?.restarts += 1
         instances[member]?.activity = .restarting(
             until: now + takes + (meetsFault ? .seconds(10) : .zero), leads: instance.isLeading)

@@ -214,6 +214,10 @@ extension World {
             Standing(
                 own: "restarting", listed: "restarting", role: leads ? "primary" : "replica",
                 isUp: false)
+        case .recovering(_, let leads):
+            Standing(
+                own: "starting", listed: "starting", role: leads ? "primary" : "replica",
+                isUp: false)
         case .failing:
             Standing(own: "start failed", listed: "start failed", role: "replica", isUp: false)
         }
@@ -323,9 +327,8 @@ extension World {
     }
 
     private func status(_ server: LoadedConfiguration.Server, _ backend: String) -> String {
-        guard let instance = instances[MemberName(server.name)], isFound(server) else {
-            return "DOWN"
-        }
+        guard let instance = instances[MemberName(server.name)], instance.answers, isFound(server)
+        else { return "DOWN" }
         let isUp = backend == "pg_write" ? instance.isLeading : instance.isFollowing
         return isUp ? "UP" : "DOWN"
     }

@@ -4,7 +4,7 @@
 /// time passes in `advance`, commands and requests change it, answers are made from it.
 ///
 /// It models what the real systems did in the lab, with times of that order. What it does not know:
-/// slow disks, clocks that differ, several failures inside one container.
+/// slow disks, clocks that differ, the size of data.
 struct World: Sendable {
     static let tick = Duration.milliseconds(200)
 
@@ -57,6 +57,10 @@ struct World: Sendable {
     var store = BackupStore()
     /// Clients that wait at poolers.
     var waiting: [NodeName: WaitingClients] = [:]
+    /// Servers whose poolers have clients.
+    let poolers: [NodeName]
+    var log = Log()
+    var writers = Writers()
     /// A server that was taken over.
     var liar: Liar?
     /// What was done; `nil`: nobody wants to know.
@@ -75,6 +79,7 @@ struct World: Sendable {
         base = desired
         self.seed = seed
         nodes = desired.nodes.map(\.name).sorted()
+        poolers = desired.pooler?.nodes ?? []
         servers = Dictionary(uniqueKeysWithValues: nodes.map { ($0, Server()) })
     }
 
@@ -138,6 +143,7 @@ struct World: Sendable {
         }
         passPatroniTime()
         if !waiting.isEmpty { passClientTime() }
+        serveWriters()
         keepHistory()
         bringBack()
         // Not a copy of itself in the world that it looks at.
