@@ -53,7 +53,7 @@ struct PoolerPauseTests {
         pause = PoolerPause(
             port: 6432, project: Project(name: "shop", directory: "/opt/shop"),
             leader: DatabaseEndpoint(host: "haproxy", port: 5000, readPort: 5001, name: "it's"),
-            mark: "\(scratch.path)/pause")
+            mark: "\(scratch.path)/pause", look: 2)
     }
 
     private var isPaused: Bool { FileManager.default.fileExists(atPath: "\(scratch.path)/paused") }
@@ -136,7 +136,10 @@ struct PoolerPauseTests {
         #expect(try shell.run(look, path: scratch.path).status == 1)
         try scratch.write("1798113850.1\n", to: "leader")
         try until("they go on") { !isPaused }
-        #expect(try shell.run(look, path: scratch.path).status == 0)
+        let seen = try shell.run(look, path: scratch.path)
+        #expect(seen.status == 0)
+        // In hundredths of a second: two looks were in vain.
+        #expect(try #require(Int(seen.output.dropLast())) >= 80)
         held.end()
     }
 

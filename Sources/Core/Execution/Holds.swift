@@ -175,13 +175,18 @@ extension Holds {
 
     private func awaitEnd(of one: Held) async {
         guard let end = one.hold.end else { return }
+        var measured: Duration?
         while !Task.isCancelled, isHeld(one), time.now - one.since < end.longest {
-            let answer = try? await shell.ask(end.query, on: one.hold.node)
-            if answer?.succeeded == true { break }
+            if let answer = try? await shell.ask(end.query, on: one.hold.node), answer.succeeded {
+                let said = String(decoding: answer.output.prefix { $0 != 10 }, as: UTF8.self)
+                measured = UInt16(said).map { .milliseconds(10) * $0 }
+                break
+            }
             await time.sleep(for: .milliseconds(100))
         }
         guard !Task.isCancelled, await letGo({ $0.isSame(as: one) }) else { return }
-        tell(.heldFor(one.step, "\(one.hold.text): \((time.now - one.since).elapsedText)"))
+        let length = measured ?? time.now - one.since
+        tell(.heldFor(one.step, "\(one.hold.text): \(length.elapsedText)"))
     }
 
     private func isHeld(_ one: Held) -> Bool {

@@ -15,7 +15,8 @@ package struct Hold: Hashable, Sendable {
     package var lastResort: Command?
 
     package struct End: Hashable, Sendable {
-        /// Succeeds once it may be let go. It looks for a second or two, and is asked again and again.
+        /// Succeeds once it may be let go. It looks for some seconds, and is asked again and again.
+        /// It may print for how many hundredths of a second something was held.
         var query: Query
         /// It is let go then, whatever the answers.
         var longest: Duration

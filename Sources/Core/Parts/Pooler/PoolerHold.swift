@@ -42,6 +42,11 @@ struct PoolerPause {
     /// In seconds. Shorter than clients wait for a login (`client_login_timeout`).
     var longest = 45
 
+    /// In fifths of a second, for one look at its end.
+    var look = 25
+    /// Says for how many hundredths of a second the last pause lasted, once the container has ended it.
+    private var over: String { "\(mark).over" }
+
     /// Another answer is another start: of the next leader, or of the same one. A replica gives none.
     static let leaderStart =
         "SELECT extract(epoch FROM pg_postmaster_start_time()) WHERE NOT pg_is_in_recovery()"
@@ -73,30 +78,41 @@ struct PoolerPause {
     private var pause: String {
         """
         ask() {
-          timeout 1 psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
+          timeout 2 psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
         -U \(Pooler.role) -d "$1" -c '\(Self.leaderStart)' 2> /dev/null
         }
+        clock() { read -r time _ < /proc/uptime; echo "${time%.*}${time#*.}"; }
+        isMine() { read -r whose 2> /dev/null < \(mark) && [ "$whose" = "$mine" ]; }
         since=$(ask "$1") || since=$(ask "$1")
         [ -n "$since" ] || { echo 'PgBouncer does not reach the leader' >&2; exit 1; }
-        mine="$$ $(date +%s)"
+        mine="$$ $(clock)"
+        rm -f \(over)
         echo "$mine" > \(mark)
-        {
-          end=$(($(date +%s) + \(longest)))
-          while [ "$mine" = "$(cat \(mark))" ] && [ "$(date +%s)" -lt $end ]; do
-            now=$(ask "$1")
-            [ -z "$now" ] || [ "$now" = "$since" ] || break
-            sleep 0.1
-          done
-          case $(cat \(mark)) in "$mine" | '') \(console("RESUME")) ;; esac
-        } < /dev/null > /dev/null 2>&1 &
         for turn in 1 2 3 4 5 6 7 8 9 10; do
           \(console("SHOW POOLS", "-x")) | grep -q '^sv_login|[1-9]' || break
           sleep 0.1
         done
+        begun=$(clock)
+        { \(watch)
+        } < /dev/null > /dev/null 2>&1 &
         \(console("PAUSE"))
         status=$?
-        [ "$mine" = "$(cat \(mark))" ] || { \(console("RESUME")); exit 1; }
+        isMine || { \(console("RESUME")); exit 1; }
         case $status in 0) exit ;; 124 | 143) ;; *) exit 1 ;; esac
+        """
+    }
+
+    /// Ends the pause. No question waits for the one before it: HAProxy keeps one for a second that it sent to a
+    /// leader who has just stopped. At first the processor is left to Patroni, which needs longer in any case.
+    private var watch: String {
+        """
+        goOn() { \(console("RESUME")) && echo $(($(clock) - begun)) > \(over); }
+          sleep 0.5
+          while isMine && [ ! -e \(over) ] && [ $(($(clock) - begun)) -lt \(100 * longest) ]; do
+            { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && isMine && [ ! -e \(over) ] && goOn; } &
+            sleep 0.1
+          done
+          if [ ! -e \(over) ] && { isMine || [ ! -e \(mark) ]; }; then goOn; fi
         """
     }
 
@@ -128,20 +144,19 @@ struct PoolerPause {
             """
     }
 
-    /// Where nothing is paused, it complains.
-    private var resume: String {
-        "rm -f \(mark); \(console("RESUME")) || \(console(Self.state)) | grep -q 'paused|no'"
-    }
+    private var isOver: String { "\(console(Self.state)) | grep -q 'paused|no'" }
+    private var resume: String { "rm -f \(mark); \(isOver) || \(console("RESUME"))" }
 
     static let state = "SHOW STATE"
 
+    /// A PgBouncer that was restarted has forgotten its pause, and nobody says how long that was.
     private var lookForEnd: String {
         """
-        for turn in 1 2 3 4 5 6 7 8 9 10; do
-          if \(console(Self.state)) | grep -q 'paused|no'; then exit 0; fi
-          sleep 0.1
+        for turn in $(seq \(look)); do
+          if [ -s \(over) ]; then exec cat \(over); fi
+          sleep 0.2
         done
-        exit 1
+        \(isOver)
         """
     }
 
