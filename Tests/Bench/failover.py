@@ -10,13 +10,12 @@ import argparse
 import json
 import os
 import sys
-import time
 from dataclasses import dataclass
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.realpath(__file__)), "lib"))
 import lab
 from clients import Sessions, Writer, drop_writers_table
-from measure import BenchError, median, run_main, verdict
+from measure import median, run_main, verdict
 
 RATIO_BAR = 1.25
 
@@ -60,23 +59,12 @@ def kill_leader():
     addresses, port = ",".join(lab.NODES.values()), lab.postgres_port()
     with Sessions(lab.READ_PORT) as reads, Writer() as proxied, Writer(addresses, port) as direct:
         lab.on_node(node, f"cd {lab.DIRECTORY} && docker compose kill {name}")
-        wait_for_another(name)
+        lab.wait_for_another(name)
         # The old leader's return is no part of it.
         left = reads.finish()
         lab.on_node(node, f"cd {lab.DIRECTORY} && docker compose start {name}")
         lab.settled()
         return left, proxied.finish(), direct.finish()
-
-
-def wait_for_another(old, limit=120):
-    end = time.monotonic() + limit
-    while time.monotonic() < end:
-        for members in lab.views().values():
-            if any(m["role"] == "leader" and m["name"] != old and m["state"] == "running"
-                   for m in members):
-                return
-        time.sleep(0.2)
-    raise BenchError(f"nobody took over from {old} within {limit} s")
 
 
 def run():

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """A rolling update under clients of a pooler, and what the pooler costs them otherwise.
 
-`matriarch apply` brings another image to every member, while two pgbench go through PgBouncer: one keeps its
-connections and prepares its statements, the other connects for each transaction. A writer beside them goes
-through HAProxy alone, and feels the same switchover without a pooler. Then the same queries go to Postgres
-itself, through HAProxy, and through both.
+`matriarch apply` brings another image to every member, while two pgbench write: one keeps its connections and
+prepares its statements, the other connects for each transaction. First they go through HAProxy alone, then through
+PgBouncer. A writer beside them always goes through HAProxy, and tells how long writes paused. Then the same queries
+go to Postgres itself, through HAProxy, and through both. At last the leader is killed.
 """
 
 import argparse
@@ -57,15 +57,15 @@ class Seen:
 class Load:
     """Clients that change row after row. Each has a thread: one that connects would hold up others."""
 
-    def __init__(self, name, clients, *options):
-        self.folder = os.path.join(lab.WORK, "pooler", name)
+    def __init__(self, name, port, clients, *options):
+        self.port, self.folder = port, os.path.join(lab.WORK, "pooler", name)
         os.makedirs(self.folder, exist_ok=True)
         for file in glob.glob(f"{self.folder}/*"):
             os.remove(file)
         with open(f"{self.folder}/update.sql", "w") as file:
             file.write(UPDATE)
         self.process = pgbench(
-            lab.NODES["node-1"], lab.POOLER_PORT, "-c", str(clients), "-j", str(clients), "-T", "3600",
+            lab.NODES["node-1"], port, "-c", str(clients), "-j", str(clients), "-T", "3600",
             "-f", "update.sql", "-l", "--log-prefix=log", *options, cwd=self.folder)
 
     def __enter__(self):
@@ -85,37 +85,61 @@ class Load:
                 for line in file:
                     longest = max(longest, int(line.split()[2]))
                     done += 1
-        for complaint in sorted(set(re.findall("error: .*", output)))[:5]:
-            print(f"  {complaint}", file=sys.stderr)
+        if self.port == lab.POOLER_PORT:
+            for complaint in sorted(set(re.findall("error: .*", output)))[:5]:
+                print(f"  {complaint}", file=sys.stderr)
         return Seen(done, int(failed) + len(re.findall(r"client \d+ aborted", output)), longest / 1e6)
 
 
-def update(image):
+def update(image, pooler):
     """What both loads saw, and the writer's pause."""
     lab.settled()
-    with Writer() as writer, Load("kept", 20, "-M", "prepared") as kept, Load("new", 4, "-C") as new:
-        lab.matriarch("apply", "--yes", lab.manifest_with(image=image, pooler=True))
+    port = lab.POOLER_PORT if pooler else lab.WRITE_PORT
+    with Writer() as writer, Load("kept", port, 20, "-M", "prepared") as kept, Load("new", port, 4, "-C") as new:
+        lab.matriarch("apply", "--yes", lab.manifest_with(image=image, pooler=pooler))
         lab.settled()
         return kept.finish(), new.finish(), writer.finish()["longest_pause"]
 
 
-def updates(runs):
-    print("Rolling update of three members under clients of PgBouncer: 20 that stay, 4 that connect anew each time")
+def updates(runs, pooler):
+    """For each run: its transactions, those that failed, the longest one, and the writer's pause."""
+    lab.converge(lab.manifest_with(image=lab.image(), pooler=pooler))
+    print(f"Rolling update of three members under clients of {'PgBouncer' if pooler else 'HAProxy'}: "
+          "20 that stay, 4 that connect anew each time")
     columns = f"{'transactions':>14}{'failed':>8}{'longest':>9}"
-    print(f"{'run':6}{columns}{columns}{'pause without':>15}", flush=True)
-    done = failed = 0
-    above = []
+    print(f"{'run':6}{columns}{columns}{'writes paused':>15}", flush=True)
+    found = []
     for number in range(runs):
-        kept, new, pause = update(lab.IMAGES[(number + 1) % 2])
+        kept, new, pause = update(next(image for image in lab.IMAGES if image != lab.image()), pooler)
         line = "".join(f"{seen.done:14}{seen.failed:8}{seen.longest:9.2f}" for seen in (kept, new))
         print(f"{number + 1:<6}{line}{pause:15.2f}", flush=True)
-        done += kept.done + new.done
-        failed += kept.failed + new.failed
-        above.append(max(kept.longest, new.longest) - pause)
-    print(f"bar: no transaction fails, of {done}: {failed} failed {verdict(failed == 0)}")
-    print(f"bar: the longest wait at most {WAIT_BAR} s above the pause, median: {median(above):.2f} s "
-          f"{verdict(median(above) <= WAIT_BAR)}")
-    return failed == 0 and median(above) <= WAIT_BAR
+        found.append((kept.done + new.done, kept.failed + new.failed, max(kept.longest, new.longest), pause))
+    return found
+
+
+def compare(runs):
+    """Prints the bars; whether both are held."""
+    _, cut, _, pauses = zip(*updates(runs, pooler=False))
+    done, failed, waits, _ = zip(*updates(runs, pooler=True))
+    above = median(waits) - median(pauses)
+    print(f"bar: no transaction fails, of {sum(done)}: {sum(failed)} failed, and {sum(cut)} without the pooler "
+          f"{verdict(not any(failed))}")
+    print(f"bar: the longest wait at most {WAIT_BAR} s above the pause without the pooler, medians: "
+          f"{median(waits):.2f} s and {median(pauses):.2f} s {verdict(above <= WAIT_BAR)}")
+    return not any(failed) and above <= WAIT_BAR
+
+
+def failover():
+    """Both writers begin anew when an answer takes a second."""
+    name, node = lab.leader()
+    login = {"user": ROLE, "database": DATABASE, "password": PASSWORD}
+    with Writer(**login) as direct, Writer(port=lab.POOLER_PORT, **login) as pooled:
+        lab.on_node(node, f"cd {lab.DIRECTORY} && docker compose kill {name}")
+        lab.wait_for_another(name)
+        lab.on_node(node, f"cd {lab.DIRECTORY} && docker compose start {name}")
+        lab.settled()
+        through, without = (writer.finish()["longest_pause"] for writer in (pooled, direct))
+    print(f"The leader is killed: no writes for {through:.2f} s through PgBouncer, and {without:.2f} s without")
 
 
 def throughput(rounds):
@@ -136,11 +160,11 @@ def throughput(rounds):
 
 
 def prepare():
-    lab.converge(lab.manifest_with(pooler=True))
+    lab.converge(lab.MANIFEST)
     forget()
     lab.sql(f"create role {ROLE} login password '{PASSWORD}'", f"\\connect {DATABASE}",
             f"create schema {ROLE} authorization {ROLE}")
-    said(pgbench(lab.NODES["node-1"], lab.POOLER_PORT, "-i", "-q", "-s", str(SCALE)), "(done) in")
+    said(pgbench(lab.NODES["node-1"], lab.WRITE_PORT, "-i", "-q", "-s", str(SCALE)), "(done) in")
 
 
 def forget():
@@ -165,8 +189,9 @@ def main():
     os.makedirs(lab.WORK, mode=0o700, exist_ok=True)
     prepare()
     try:
-        throughput(chosen.runs)
-        kept = updates(chosen.runs)
+        kept = compare(chosen.runs)
+        throughput(min(chosen.runs, 3))
+        failover()
     finally:
         clean_up()
     return 1 if chosen.enforce and not kept else 0

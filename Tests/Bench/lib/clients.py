@@ -13,14 +13,15 @@ from measure import BenchError
 class Client:
     """A program of the lab, from its first word on for as long as the block goes on."""
 
-    def __init__(self, ready, program, *arguments):
+    def __init__(self, ready, program, *arguments, password=None):
         self.ready = ready
+        self.password = password or lab.secrets()["PGPASSWORD_SUPERUSER"]
         self.command = [os.path.join(lab.ROOT, "Tests/Lab", program), *arguments]
         self.process = None
 
     def __enter__(self):
         self.process = subprocess.Popen(
-            self.command, env=dict(os.environ, PGPASSWORD=lab.secrets()["PGPASSWORD_SUPERUSER"]),
+            self.command, env=dict(os.environ, PGPASSWORD=self.password),
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         heard, _, _ = select.select([self.process.stderr], [], [], 60)
         line = self.process.stderr.readline() if heard else b""
@@ -43,10 +44,11 @@ class Client:
 class Writer(Client):
     """Row after row on one connection: through a HAProxy, or to whichever member takes them."""
 
-    def __init__(self, hosts=None, port=lab.WRITE_PORT):
+    def __init__(self, hosts=None, port=lab.WRITE_PORT, user="postgres", database="postgres", password=None):
         through, reads = list(lab.NODES.values())[:2]
         super().__init__(b"writing", "writer.py", "--host", hosts or through, "--port", str(port),
-                         "--verify", f"{reads}:{lab.READ_PORT}")
+                         "--verify", f"{reads}:{lab.READ_PORT}", "--user", user, "--database", database,
+                         password=password)
 
     def finish(self):
         report = super().finish()

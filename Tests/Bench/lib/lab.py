@@ -169,6 +169,23 @@ def settled(count=len(NODES), limit=300):
     raise BenchError(f"not within {limit} s: a leader and {count - 1} streaming replicas; seen: {seen}")
 
 
+def wait_for_another(old, limit=120):
+    end = time.monotonic() + limit
+    while time.monotonic() < end:
+        for members in views().values():
+            if any(m["role"] == "leader" and m["name"] != old and m["state"] == "running"
+                   for m in members):
+                return
+        time.sleep(0.2)
+    raise BenchError(f"nobody took over from {old} within {limit} s")
+
+
+def image():
+    """Of the leader."""
+    name, node = leader()
+    return on_node(node, f"docker ps --filter name={name} --format '{{{{.Image}}}}'").decode().strip()
+
+
 def postgres_port():
     """Where the members take clients themselves."""
     ports = {member["port"] for members in views().values() for member in members}
