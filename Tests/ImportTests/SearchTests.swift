@@ -264,6 +264,16 @@ import Testing
         #expect(manifest.notes.contains { $0.contains("runs postgres outside of docker") })
     }
 
+    @Test("the pooler that a new manifest offers must work once it is no comment any more")
+    func offeredPooler() throws {
+        let text = try new(3).text.replacing(/(?m)^# (pooler:|  )/) { $0.1 }
+        let decoded = ManifestDecoder.decode(Array(text.utf8), file: "cluster.yaml")
+        #expect(decoded.clusters.first?.pooler?.nodes == ["db-1", "db-2", "db-3"], "\(text)")
+        let page = try String(
+            contentsOf: RoundTripTests.root.appending(path: "docs/pooler.md"), encoding: .utf8)
+        #expect(page.contains(NewManifest.images.pooler))
+    }
+
     /// The database was open on the public address, for clients without TLS.
     @Test("servers that a VPN leads to must be closed at their public addresses, too")
     func overVPN() throws {

@@ -4,10 +4,10 @@ package struct NewManifest: Sendable {
     /// What is worth knowing of the servers before anything is made there.
     package var notes: [String] = []
 
-    /// Those of README.
+    /// Those of README, and of docs/pooler.md.
     static let images = (
         etcd: "quay.io/coreos/etcd:v3.5.33", postgres: "ghcr.io/zalando/spilo-17:4.0-p3",
-        haproxy: "haproxy:3.0"
+        haproxy: "haproxy:3.0", pooler: "edoburu/pgbouncer:v1.26.1-p0"
     )
 
     /// - Parameters:
@@ -22,7 +22,7 @@ package struct NewManifest: Sendable {
         var tree = draft.tree()
         let wrong = tree.settle().map(\.message)
         guard wrong.isEmpty else { throw NotEmpty(problems: wrong) }
-        (text, notes) = (tree.text, draft.notes)
+        (text, notes) = (tree.text + draft.pooler(beside: tree.desired.haproxy), draft.notes)
     }
 
     /// Why no new cluster can be there: a sentence each.
@@ -125,6 +125,19 @@ private struct NewDraft {
                 held.insert(free)
                 return .init(key, free)
             })
+    }
+
+    /// As a comment: not every application can go through it.
+    func pooler(beside proxy: HAProxy?) -> String {
+        guard let proxy, nodes.count > 1 else { return "" }
+        let fields = [
+            ManifestTree.Field("image", NewManifest.images.pooler),
+            .init(key: "nodes", value: .words(proxy.nodes.map(\.rawValue))),
+            ports([("write", 6432), ("read", 6433)]),
+        ]
+        let block = ManifestTree(fields: [.init("pooler", fields.compactMap(\.self))]).text
+        return "\n# With PgBouncer, no transaction fails in a switchover. See docs/pooler.md.\n"
+            + block.split(separator: "\n").map { "# \($0)\n" }.joined()
     }
 
     func tree() -> ManifestTree {
