@@ -9,7 +9,9 @@ final class Holds: Sendable {
         var command: any HeldNode
         var since: Duration
 
-        func isSame(as other: Held) -> Bool { step == other.step && hold == other.hold }
+        func isSame(as other: Held) -> Bool {
+            step == other.step && hold == other.hold && since == other.since
+        }
     }
 
     private struct State {

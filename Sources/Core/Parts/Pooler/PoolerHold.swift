@@ -44,8 +44,8 @@ struct PoolerPause {
 
     /// In fifths of a second, for one look at its end.
     var look = 25
-    /// Says for how many hundredths of a second the last pause lasted, once the container has ended it.
-    private var over: String { "\(mark).over" }
+    /// Says for how many hundredths of a second the pause `$mine` lasted, once the container has ended it.
+    private var over: String { "\(mark).$mine" }
 
     /// Another answer is another start: of the next leader, or of the same one. A replica gives none.
     static let leaderStart =
@@ -77,16 +77,17 @@ struct PoolerPause {
     /// refuses clients after the pause: so it waits for a moment without any. A pause may also come late, after its end.
     private var pause: String {
         """
+        database=$1
         ask() {
-          timeout 2 psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
-        -U \(Pooler.role) -d "$1" -c '\(Self.leaderStart)' 2> /dev/null
+          timeout "$1" psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
+        -U \(Pooler.role) -d "$database" -c '\(Self.leaderStart)' 2> /dev/null
         }
         clock() { read -r time _ < /proc/uptime; echo "${time%.*}${time#*.}"; }
         isMine() { read -r whose 2> /dev/null < \(mark) && [ "$whose" = "$mine" ]; }
-        since=$(ask "$1") || since=$(ask "$1")
+        since=$(ask 1) || since=$(ask 1)
         [ -n "$since" ] || { echo 'PgBouncer does not reach the leader' >&2; exit 1; }
-        mine="$$ $(clock)"
-        rm -f \(over)
+        mine=$$-$(clock)
+        rm -f \(mark).*
         echo "$mine" > \(mark)
         for turn in 1 2 3 4 5 6 7 8 9 10; do
           \(console("SHOW POOLS", "-x")) | grep -q '^sv_login|[1-9]' || break
@@ -102,14 +103,17 @@ struct PoolerPause {
         """
     }
 
-    /// Ends the pause. No question waits for the one before it: HAProxy keeps one for a second that it sent to a
-    /// leader who has just stopped. At first the processor is left to Patroni, which needs longer in any case.
+    /// Ends the pause. Up to six questions are under way: HAProxy keeps one for a second that it sent to a leader
+    /// who has just stopped. At first the processor is left to Patroni, which needs longer in any case.
     private var watch: String {
         """
         goOn() { \(console("RESUME")) && echo $(($(clock) - begun)) > \(over); }
           sleep 0.5
+          set --
           while isMine && [ ! -e \(over) ] && [ $(($(clock) - begun)) -lt \(100 * longest) ]; do
-            { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && isMine && [ ! -e \(over) ] && goOn; } &
+            { now=$(ask 2) && [ "${now:-$since}" != "$since" ] && isMine && [ ! -e \(over) ] && goOn; } &
+            set -- "$@" $!
+            [ $# -lt 6 ] || { wait "$1"; shift; }
             sleep 0.1
           done
           if [ ! -e \(over) ] && { isMine || [ ! -e \(mark) ]; }; then goOn; fi
@@ -145,7 +149,10 @@ struct PoolerPause {
     }
 
     private var isOver: String { "\(console(Self.state)) | grep -q 'paused|no'" }
-    private var resume: String { "rm -f \(mark); \(isOver) || \(console("RESUME"))" }
+    /// PgBouncer complains where the container was quicker.
+    private var resume: String {
+        "rm -f \(mark); \(isOver) || \(console("RESUME")) || \(isOver)"
+    }
 
     static let state = "SHOW STATE"
 
@@ -153,6 +160,7 @@ struct PoolerPause {
     private var lookForEnd: String {
         """
         for turn in $(seq \(look)); do
+          read -r mine < \(mark) || break
           if [ -s \(over) ]; then exec cat \(over); fi
           sleep 0.2
         done
