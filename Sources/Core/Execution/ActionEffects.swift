@@ -119,9 +119,9 @@ extension Facts {
 
     /// How long a declared container may take to stop.
     private func grace(of address: ContainerAddress) -> Duration {
-        let component =
-            topology.desired.components.kind(of: address.service) as? any Component.Type
-        return component?.patience ?? blueprint.spec(address)?.stopGracePeriod ?? .seconds(30)
+        let component = topology.desired.components.declared(address.service) as? any Component
+        return component.flatMap { type(of: $0).patience }
+            ?? blueprint.spec(address)?.stopGracePeriod ?? .seconds(30)
     }
 
     /// What a container that left the manifest was given when it was made; docker's default else.

@@ -275,9 +275,7 @@ package struct ManifestDraft {
 
     /// Whether the containers of this name are a component's.
     func isComponent(_ service: ServiceName) -> Bool {
-        guard let kind = Components().kind(of: service) as? any Component.Type else { return false }
-        return kind.program == nil
-            || (others[service] ?? []).contains { $0.container.command == kind.program }
+        (others[service] ?? []).contains { Components().kind(of: $0.container) != nil }
     }
 }
 

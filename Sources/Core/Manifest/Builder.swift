@@ -67,16 +67,7 @@ struct Builder {
     }
 
     private func components() -> Components {
-        let members = root["etcd"]["members"].entries + root["postgres"]["members"].entries
-        let taken =
-            (root["services"].entries + members).map(\.key)
-            + members.compactMap { $0.view["service"].text }
-        // A new part takes no name away from the manifests that do without it.
-        var components = Components(
-            kinds: kinds.filter {
-                let name = $0.service.rawValue
-                return root[name].isPresent || !$0.lendsName || !taken.contains(name)
-            })
+        var components = Components(kinds: kinds)
         for kind in kinds where root[kind.service.rawValue].isMapping {
             components.add(kind.init(root[kind.service.rawValue]))
         }

@@ -80,8 +80,6 @@ extension DeclaredPart {
     package func promises(_ look: Look) -> [Promise] { [] }
     package static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field? { nil }
 
-    /// Whether a service may have its name, in a manifest without this part.
-    static var lendsName: Bool { (self as? any Component.Type).map { $0.program != nil } ?? true }
     var service: ServiceName { Self.service }
     func addresses(in desired: Desired) -> [ContainerAddress] {
         nodes(in: desired).map { ContainerAddress(service, on: $0) }
@@ -249,8 +247,17 @@ package struct Components: Hashable, Sendable {
         }
     }
 
-    func kind(of service: ServiceName) -> (any DeclaredPart.Type)? {
-        kinds.first { $0.service == service }
+    /// The component that it is a container of, declared or not.
+    func kind(of container: ObservedContainer) -> (any Component.Type)? {
+        let kind = kinds.first { $0.service == container.service } as? any Component.Type
+        return kind?.program == nil || kind?.program == container.command ? kind : nil
+    }
+    /// Those whose names no service may have. A new part takes none away from the manifests that do without it.
+    var namesTaken: [any DeclaredPart.Type] {
+        kinds.filter { kind in
+            declared(kind.service) != nil
+                || (kind as? any Component.Type).map { $0.program == nil } == true
+        }
     }
     func declared(_ service: ServiceName) -> (any DeclaredPart)? {
         all.first { $0.service == service }

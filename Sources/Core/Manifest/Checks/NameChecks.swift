@@ -140,7 +140,7 @@ extension Checks {
     /// Every compose service has a name of its own, now and after scaling.
     mutating func serviceNames() {
         var owners = Dictionary(
-            uniqueKeysWithValues: desired.components.kinds.map {
+            uniqueKeysWithValues: desired.components.namesTaken.map {
                 ($0.service.rawValue, $0.title)
             })
         for (path, name, entry) in named(in: Self.members + ["supabase", "services"]) {
@@ -162,7 +162,7 @@ extension Checks {
         let members = named(in: Self.members)
         let taken = Set(
             desired.services.map(\.name.rawValue)
-                + desired.components.kinds.map { $0.service.rawValue })
+                + desired.components.namesTaken.map { $0.service.rawValue })
         var owners: [String: String] = [:]
         for (path, name, entry) in members where [nil, name].contains(entry["service"].text) {
             owners["\(entry["node"].text ?? "") \(name)"] = path

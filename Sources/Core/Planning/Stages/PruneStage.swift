@@ -96,11 +96,11 @@ struct PruneStage: Stage {
         _ container: ObservedContainer, on node: NodeName, after: [StepID], guards: [Guard] = []
     ) -> StepID {
         let address = ContainerAddress(container.service, on: node)
-        let kind = situation.desired.components.kind(of: container.service)
+        let kind = situation.desired.components.kind(of: container)
         let role: ContainerRole =
             situation.desired.isEtcd(container)
             ? .etcd(EtcdName(container.service.rawValue)) : kind == nil ? .service : .component
-        let isWayIn = (kind as? any Component.Type)?.isWayIn == true
+        let isWayIn = kind?.isWayIn == true
         let isLast = situation.desired.components.declared(container.service) == nil
         return draft.add(
             Self.removal(of: address).rawValue,

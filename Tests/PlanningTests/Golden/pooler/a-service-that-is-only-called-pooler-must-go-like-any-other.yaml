@@ -1,0 +1,4 @@
+applied: { services: { pooler: { image: "mine:1" } } }
+manifest: { services: null }
+only: [pooler]
+plan:
