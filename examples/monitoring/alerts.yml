@@ -64,6 +64,13 @@ groups:
         annotations:
           summary: 'The data of {{ $labels.object }} is inside of its container'
           description: 'Whoever makes the container anew deletes it.'
+      - alert: DataDamaged
+        expr: matriarch_concern{kind="damage"} > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.object }} has read damaged data'
+          description: 'Its disk or its memory may be broken. matriarch status says where whole data is.'
       - alert: TransactionNumbersRunOut
         expr: matriarch_concern{kind="wraparound"} > 0
         for: 10m

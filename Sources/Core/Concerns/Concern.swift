@@ -6,8 +6,10 @@ package struct Concern: Hashable, Sendable {
         /// Nobody can write, or more than one member leads.
         case cluster
         case connections, pause, replica, successor
-        /// A member's data is in no volume, or damaged.
+        /// A member's data is in no volume.
         case data
+        /// Postgres read data that was not as it had written it.
+        case damage
         /// Postgres runs out of transaction numbers.
         case wraparound
         /// The lead does not rest.

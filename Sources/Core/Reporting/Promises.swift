@@ -91,6 +91,7 @@ extension Look {
             ("the servers' clocks agree", [.clock], .known("within half a minute")),
             ("the lead rests", [.lead], .known("it moves seldom")),
             ("all data is in volumes", [.data], .known("none is in a container")),
+            ("no data is damaged", [.damage], inside("none was read")),
             ("no process was killed", [.crash], .known("none lately")),
             ("clients get connections", [.connections], inside("enough are left")),
             ("transaction numbers are left", [.wraparound], inside("enough for long")),

@@ -49,7 +49,7 @@ extension Concerns {
         let place = page.database.isEmpty ? "" : " of \(page.database)"
         let copy = "copy the data from another member: matriarch rebuild \(name)"
         let remedy =
-            if situation.desired.postgres.members.count == 1 {
+            if situation.desired.postgres.memberCount == 1 {
                 "bring the data back from before that: matriarch restore"
             } else if name == health.leader {
                 "matriarch switchover, and then \(copy)"
@@ -57,7 +57,7 @@ extension Concerns {
                 copy
             }
         tell(
-            .data, .critical, of: .member(name.service),
+            .damage, .critical, of: .member(name.service),
             "\(name) read damaged data\(place) \(Duration.rounded(seconds: page.seconds)) ago: its disk"
                 + " or its memory may be broken",
             remedy: remedy)
