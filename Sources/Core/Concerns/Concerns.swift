@@ -219,6 +219,14 @@ package final class Concerns: Stage {
                 .crash, level, of: object,
                 "a process of \(object) was killed or crashed, and \(ended)",
                 remedy: "see why: matriarch logs \(object) --errors")
+        } else if container.state == .running, container.restartCount >= 5, let uptime, uptime < 600
+        {
+            // A look mostly finds it running.
+            tell(
+                .crash, .warning, of: object,
+                "\(object) has ended \(container.restartCount) times, last"
+                    + " \(Duration.rounded(seconds: uptime)) ago, and docker started it again",
+                remedy: "see why: matriarch logs \(container.service)@\(node) --errors")
         }
     }
 }

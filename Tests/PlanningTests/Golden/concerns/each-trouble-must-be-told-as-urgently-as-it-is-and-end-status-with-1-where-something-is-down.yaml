@@ -530,3 +530,8 @@ seen: { postgres-1: { postgres: "exit status 126: no space left" } }
 concerns: |
   exit 0
   warning unasked postgres-1: postgres-1 did not say how many connections, transactions and slots it has: exit status 126: no space left. To do: see whether postgres-1 answers: matriarch psql -- -c 'select 1'
+---
+# A container that ends again and again.
+applied: {}
+seen: { node-1 node-2 node-3: { clock: 100000 }, haproxy@node-2: { container: { restartCount: 7, startedAt: 99880 } } }
+concerns:
