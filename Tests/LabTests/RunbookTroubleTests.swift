@@ -17,7 +17,7 @@ extension LabTests {
             try page.type(Self.status, ends: 1)
         }
 
-        private func isWell(_ page: Page) throws {
+        private func isHealthy(_ page: Page) throws {
             try Lab.until("status is content") {
                 try Matriarch.run("status", page.manifest).status == 0
             }
@@ -42,7 +42,7 @@ extension LabTests {
             #expect(commands.count == 2)
             #expect(try page.type(commands[0]).contains("app"))
             try page.type(commands[1])
-            try isWell(page)
+            try isHealthy(page)
             _ = try Lab.sql("drop role app", host: host)
         }
 
@@ -61,7 +61,7 @@ extension LabTests {
                 try page.type(command, ["postgres-1": leader])
             }
             try Lab.lab("fault", "free-disk", node)
-            try isWell(page)
+            try isHealthy(page)
             try Matriarch.expectNoChanges(manifest)
         }
 
@@ -88,7 +88,7 @@ extension LabTests {
             try Lab.lab("fault", "free-disk", node)
             // Docker does not start a member of etcd again that found no room.
             try Matriarch.apply(manifest)
-            try isWell(page)
+            try isHealthy(page)
         }
 
         @Test("a password that was changed by hand must be named, and the page's way back work")
@@ -105,7 +105,7 @@ extension LabTests {
                 String(lines[0]),
                 keys: lines.dropFirst().map(String.init) + [password, password, "\\q"])
             try Lab.until("all stream") { try Lab.isHealthy(members: 3) }
-            try isWell(page)
+            try isHealthy(page)
         }
 
         /// It takes five minutes until a file that waits is a failure.
@@ -141,7 +141,7 @@ extension LabTests {
             try page.type("matriarch logs cluster.yaml postgres --errors --since 1h")
             try Lab.lab("fault", "store", "start")
             try Lab.until("what waited is archived", within: 300, isArchived)
-            try isWell(page)
+            try isHealthy(page)
         }
     }
 }

@@ -98,12 +98,12 @@ struct EveryAnswerTests {
                 let receiving: [String?] =
                     replica == "running" ? ["streaming", "in archive recovery", nil] : [nil]
                 for receives in receiving {
-                    for (isBehind, isWell) in [(false, true), (false, false), (true, true)] {
+                    for (isBehind, isHealthy) in [(false, true), (false, false), (true, true)] {
                         for age: Int64 in [9_900, 900] {
                             scenes.append(
                                 Scene(
                                     leader: leader, replica: replica, receives: receives,
-                                    isBehindInTime: isBehind, isOtherWell: isWell, age: age))
+                                    isBehindInTime: isBehind, isOtherWell: isHealthy, age: age))
                         }
                     }
                 }

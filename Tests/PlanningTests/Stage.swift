@@ -102,7 +102,7 @@ struct Stage {
                 .rebuilt(member, since: world.observed.members[member]?.value?.startedAt))
         case "pause", "resume": goal = .success(.paused(words.first == "pause"))
         case "maintain":
-            goal = .success(names.contains("--done") ? .working(node) : .resting(node))
+            goal = .success(names.contains("--done") ? .working(node) : .inMaintenance(node))
         case "recover" where names.isEmpty: goal = .success(.etcdFounded)
         case "recover":
             // After `--keep` who leads then, and those whose data is kept aside.
@@ -147,7 +147,7 @@ struct Stage {
                 "\($0.level) \($0.kind.rawValue) \($0.object): \($0.text)"
                     + ($0.remedy.map { ". To do: \($0)" } ?? "")
             }
-            return (["exit \(status.isWell ? 0 : 1)"] + causes.filter(isTold))
+            return (["exit \(status.isHealthy ? 0 : 1)"] + causes.filter(isTold))
                 .joined(separator: "\n")
         case .status:
             return ClusterStatus(look).text(.plain).split(

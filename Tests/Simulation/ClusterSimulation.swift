@@ -101,7 +101,7 @@ struct ClusterSimulation: Sendable {
             let node = seed.pick(story.desired.nodes.map(\.name))
             goals =
                 seed.oneIn(4)
-                ? [.paused(true), .paused(false)] : [.resting(node), .working(node)]
+                ? [.paused(true), .paused(false)] : [.inMaintenance(node), .working(node)]
         }
         for goal in goals {
             let complaints = await want(goal, in: world)

@@ -115,7 +115,7 @@ extension ObservedContainer {
     var patroniName: MemberName { MemberName(hostname.isEmpty ? String(id.prefix(12)) : hostname) }
 
     /// Of Postgres and etcd this says little: they are asked themselves.
-    var isWell: Bool { state == .running && health != .unhealthy }
+    var isHealthy: Bool { state == .running && health != .unhealthy }
 
     /// Whether Patroni asks for a password before it changes something.
     var asksForPassword: Bool { hasPatroniPassword ?? (patroniLogin != nil) }

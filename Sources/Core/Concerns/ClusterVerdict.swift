@@ -43,7 +43,7 @@ package struct ClusterVerdict: Sendable {
             case .absent: "is not there yet"
             case .unknown:
                 isBlind ? "could not be looked at from here" : "could be looked at only in part"
-            case .degraded: level == .warning ? "is not whole yet" : "is degraded"
+            case .degraded: level == .warning ? "works, and a part is on its way" : "is degraded"
             case .down: "is down"
             }
         guard health != .absent, let first = causes.first else { return "\(cluster) \(state)" }

@@ -11,15 +11,15 @@ package final class Concerns: Stage {
     /// Once the plan is made: what a step ends is told as that.
     func find() -> [Concern] {
         guard !situation.isFirstStart else {
-            gone()
+            formerCluster()
             return found
         }
         outage()
         pause()
-        removed()
+        withoutContainer()
         members()
-        lost()
-        strays()
+        onSilentServers()
+        withoutEtcd()
         successor()
         restlessLead()
         dataInContainers()
@@ -64,7 +64,7 @@ package final class Concerns: Stage {
 
     // MARK: - The cluster
 
-    private func gone() {
+    private func formerCluster() {
         let places = situation.placesOfFormerCluster.map(\.rawValue).joined(separator: ", ")
         guard !places.isEmpty else { return }
         tell(
@@ -105,7 +105,7 @@ package final class Concerns: Stage {
             switch situation.standing(address) {
             case .absent where situation.wasMade(address) == true:
                 tell(.part, .critical, of: .container(address), "\(address) has no container")
-            case .present(let container, _) where !container.isWell:
+            case .present(let container, _) where !container.isHealthy:
                 let state =
                     container.state == .running
                     ? "runs and is not healthy" : "is \(container.state.rawValue)"
@@ -151,7 +151,7 @@ package final class Concerns: Stage {
 
     /// Somebody may have forgotten it.
     private func maintenance() {
-        for (node, since) in situation.resting.sorted(by: { $0.key < $1.key }) {
+        for (node, since) in situation.inMaintenance.sorted(by: { $0.key < $1.key }) {
             tell(
                 .maintenance, .warning, of: .server(node),
                 "\(node) has been in maintenance since \(Moments.text(of: since)), and is left alone",
@@ -160,7 +160,7 @@ package final class Concerns: Stage {
     }
 
     private func unseen() {
-        for node in situation.unknownNodes where situation.resting[node] == nil {
+        for node in situation.unknownNodes where situation.inMaintenance[node] == nil {
             tell(
                 unseen: .server(node), observed.nodes[node]?.reason,
                 remedy: "make \(node) reachable; most changes wait for that")

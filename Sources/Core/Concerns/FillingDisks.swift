@@ -75,7 +75,7 @@ extension Concerns {
         }
         let configuration = observed.configuration?.value
         let key = PermanentSlots.key(in: configuration)
-        if let reader, situation.resting[reader.node] != nil {
+        if let reader, situation.inMaintenance[reader.node] != nil {
             let end =
                 "\(reader.name) needs that log after its maintenance. When the work there is done:"
                 + " \(Maintenance.end(on: reader.node))"

@@ -11,7 +11,7 @@ extension Look {
         var restarts: [Goal.Restart] = []
         for word in words {
             let places = try self.places(called: word)
-            if let node = places.map(\.node).first(where: { observed.resting[$0] != nil }) {
+            if let node = places.map(\.node).first(where: { observed.inMaintenance[$0] != nil }) {
                 throw UnknownName(
                     text: "\(node) is in maintenance. First end it: \(Maintenance.end(on: node))")
             }

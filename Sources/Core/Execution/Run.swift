@@ -60,7 +60,7 @@ package struct Run: Sendable {
         var isLastLook = false
     }
 
-    struct Ripening {
+    struct Lasting {
         var since: Duration
         var last: Duration
     }
@@ -75,7 +75,7 @@ package struct Run: Sendable {
         /// When its guards were first read since it last became ready.
         var guardedSince = Duration.zero
         /// Since when a guard, by its place in the step, has asked for a lasting state, and when it last did.
-        var ripening: [Int: Ripening] = [:]
+        var lasting: [Int: Lasting] = [:]
         /// Since when every look has said that a guard will not hold.
         var failingSince: Duration?
         /// When what it waits for began, each time that it did.

@@ -55,7 +55,7 @@ extension Run {
         if state.step.guards.indices.contains(where: {
             state.step.guards[$0].startsAnew(by: verdicts[$0])
         }) {
-            states[position].ripening = [:]
+            states[position].lasting = [:]
         }
         if let reason = whatFails(position, verdicts, at: now) {
             return end(position, .failed(reason), at: now)
@@ -83,14 +83,14 @@ extension Run {
         let unripe = verdicts.enumerated().compactMap { number, verdict -> String? in
             if case .nothingUnderWay = state.step.guards[number], verdict == .holds {
                 // One answer is enough, and another one that is lost later has to last by itself.
-                states[position].ripening[number] = nil
+                states[position].lasting[number] = nil
             }
             guard case .mustLast(let reason, let after) = verdict else { return nil }
-            return ripens(position, number, within: after, at: now) < after ? reason : nil
+            return hasLasted(position, number, within: after, at: now) < after ? reason : nil
         }
         if let reason = unripe.first { return wait(position, reason, repeating: act, at: now) }
         for case (let number, .unneeded(let reason, let patience)) in verdicts.enumerated() {
-            guard ripens(position, number, within: patience, at: now) >= patience else {
+            guard hasLasted(position, number, within: patience, at: now) >= patience else {
                 return wait(position, reason, at: now)
             }
             let outcome: StepOutcome =
@@ -123,7 +123,7 @@ extension Run {
     /// nor what lasted before the other's act counts for this one.
     private mutating func stayBehind(_ position: Int, _ act: Act?, at now: Duration) {
         states[position].guardedSince = now
-        states[position].ripening = [:]
+        states[position].lasting = [:]
         readGuards(position, repeating: act, after: .seconds(1), at: now)
     }
 
@@ -136,17 +136,17 @@ extension Run {
 
     /// How long a state has lasted that has to last before it counts. One that comes and goes, as a
     /// Postgres that fails to start again and again, lasts; what was waited for before does not count.
-    private mutating func ripens(
+    private mutating func hasLasted(
         _ position: Int, _ number: Int, within time: Duration, at now: Duration
     ) -> Duration {
-        var ripening = Ripening(since: now, last: now)
-        if let earlier = states[position].ripening[number],
+        var lasting = Lasting(since: now, last: now)
+        if let earlier = states[position].lasting[number],
             now - earlier.last <= max(time, .seconds(30))
         {
-            ripening.since = earlier.since
+            lasting.since = earlier.since
         }
-        states[position].ripening[number] = ripening
-        return now - ripening.since
+        states[position].lasting[number] = lasting
+        return now - lasting.since
     }
 
     /// Not yet: look again until the limit.

@@ -14,7 +14,7 @@ package enum Goal: Hashable, Sendable {
     /// Patroni leaves its members alone (maintenance mode), or sees to them.
     case paused(Bool)
     /// Nothing of the cluster runs on this server, and the others serve on.
-    case resting(NodeName)
+    case inMaintenance(NodeName)
     /// What belongs on this server runs; `nil`: on every server.
     case working(NodeName?, first: FirstMember? = nil)
     /// Nothing of the cluster runs anywhere.
@@ -31,7 +31,8 @@ package enum Goal: Hashable, Sendable {
     package var accepts: Set<Hazard> {
         switch self {
         case .stopped, .recovered, .restored: [.outage]
-        case .manifest, .leader, .successor, .restarted, .rebuilt, .paused, .resting, .working,
+        case .manifest, .leader, .successor, .restarted, .rebuilt, .paused, .inMaintenance,
+            .working,
             .etcdFounded:
             []
         }

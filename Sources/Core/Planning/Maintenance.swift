@@ -54,12 +54,12 @@ struct BeginMaintenance: Action.Task {
 
 extension Observed {
     /// Servers in maintenance, with the time since when.
-    var resting: [NodeName: Int64] { nodes.compactMapValues { $0.value?.restsSince } }
+    var inMaintenance: [NodeName: Int64] { nodes.compactMapValues { $0.value?.restsSince } }
 
     /// As if these servers could not be looked at: whatever holds of those protects them, too.
-    func leavingAlone(_ resting: [NodeName: Int64]) -> Observed {
+    func leavingAlone(_ servers: [NodeName: Int64]) -> Observed {
         var observed = self
-        for node in resting.keys { observed.nodes[node] = .unreachable("it is in maintenance") }
+        for node in servers.keys { observed.nodes[node] = .unreachable("it is in maintenance") }
         return observed
     }
 }
@@ -76,11 +76,11 @@ extension StopStartStage {
     /// What is started there ends it by itself; the mark goes all the same.
     /// - Parameter node: `nil`: on every server.
     func endMaintenance(on node: NodeName?) {
-        for resting in situation.observed.resting.keys.sorted()
-        where node == nil || node == resting {
+        for server in situation.observed.inMaintenance.keys.sorted()
+        where node == nil || node == server {
             draft.add(
-                "unmark:\(resting)", .files(.remove, [Maintenance.note.path], on: resting),
-                because: [.topology("the maintenance of \(resting) is done")],
+                "unmark:\(server)", .files(.remove, [Maintenance.note.path], on: server),
+                because: [.topology("the maintenance of \(server) is done")],
                 done: .commandSucceeded, limit: .seconds(60))
         }
     }

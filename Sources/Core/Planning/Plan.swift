@@ -189,7 +189,7 @@ package enum Guard: Hashable, Sendable {
     case nothingBootstrapped
     /// The member is still no healthy copy: a repair of one that recovered takes a copy away.
     case stillBroken(MemberName)
-    /// The member is still no healthy copy, or every other one is: its recreation has other causes
+    /// Either this member is still unhealthy, or all others are healthy. Its recreation has other causes
     /// too, and is then like that of a healthy member.
     case brokenOrOthersStreaming(MemberName, maxLag: ByteCount)
     /// Where another member leads: this one does not, and it is broken or every other one is healthy.

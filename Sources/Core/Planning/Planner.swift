@@ -18,8 +18,8 @@ package enum Planner {
     /// - Parameter goal: what is asked for.
     /// - Parameter secrets: `nil` plans without them, for a manifest that was not reviewed or a reader
     ///   who has none: what has a secret in it is not compared, and the plan says so.
-    /// - Parameter fingerprint: of a file's content, for plans that are reviewed; nothing may be
-    ///   guessed of a secret from it.
+    /// - Parameter fingerprint: of a file's content, for plans that are reviewed; it must not reveal
+    ///   anything about a secret.
     /// - Throws: secrets that the manifest names and that have no value.
     package static func propose(
         desired: Desired, secrets: Secrets?, observed: Observed,
@@ -33,7 +33,7 @@ package enum Planner {
         let blueprint = try Blueprint(topology: placement.topology, secrets: secrets)
         let situation = Situation(
             placement: placement, blueprint: blueprint, observed: observed,
-            resting: goal == .manifest ? observed.resting : [:], options: options,
+            inMaintenance: goal == .manifest ? observed.inMaintenance : [:], options: options,
             closing: isClosing ? exposures : [:], fingerprint: fingerprint)
         let draft = Draft(situation)
         if goal == .manifest {
@@ -64,7 +64,7 @@ package enum Planner {
         return Look(
             health: ClusterHealth(observed),
             plan: plan.redacted(by: redactor, onlyQuotes: secrets == nil), blueprint: blueprint,
-            leftAlone: Set(situation.resting.keys))
+            leftAlone: Set(situation.inMaintenance.keys))
     }
 
     /// Each group builds on the steps of those before it.
@@ -86,7 +86,7 @@ package enum Planner {
         ServiceStage(draft).plan()
         // What left the manifest, once all that replaces it is there.
         PruneStage(draft).plan()
-        // What no step sees to, and what is worth knowing of the steps.
+        // Problems that no step repairs, and what is worth knowing of the steps.
         AdviceStage(draft).add()
         MajorVersion.tell(draft)
         draft.tellOfOtherDisks()

@@ -9,7 +9,7 @@ package final class Situation {
     let leaving: [MemberName]
     let strangers: Set<MemberName>
     /// Servers in maintenance, which this plan leaves alone as if they had not been seen.
-    let resting: [NodeName: Int64]
+    let inMaintenance: [NodeName: Int64]
     let options: PlanOptions
     var accepted: Set<Hazard> { options.accepted }
     var keepsLeader: Bool { options.keepsLeader }
@@ -38,7 +38,7 @@ package final class Situation {
 
     init(
         placement: Placement, blueprint: Blueprint, observed: Observed,
-        resting: [NodeName: Int64] = [:], options: PlanOptions = PlanOptions(),
+        inMaintenance: [NodeName: Int64] = [:], options: PlanOptions = PlanOptions(),
         closing: [ContainerAddress: Exposure] = [:],
         fingerprint: (@Sendable (ResolvedText) -> String)? = nil
     ) {
@@ -50,9 +50,9 @@ package final class Situation {
         leaving = placement.leaving
         strangers = placement.strangers
         self.blueprint = blueprint
-        self.resting = resting
+        self.inMaintenance = inMaintenance
         live = LiveMember.all(desired, observed)
-        let observed = observed.leavingAlone(resting)
+        let observed = observed.leavingAlone(inMaintenance)
         health = ClusterHealth(observed)
         unknownNodes = desired.nodes.map(\.name).filter { observed.nodes[$0]?.value == nil }
         var containers: [ContainerAddress: Standing] = [:]
@@ -154,24 +154,24 @@ package final class Situation {
             nodes.isEmpty ? nil : nodes.map(\.rawValue).joined(separator: ", ") + state
         }
         return [
-            list(unknownNodes.filter { resting[$0] == nil }, " could not be looked at"),
+            list(unknownNodes.filter { inMaintenance[$0] == nil }, " could not be looked at"),
             list(
-                inMaintenance,
-                inMaintenance.count == 1 ? " is in maintenance" : " are in maintenance"),
+                leftAlone,
+                leftAlone.count == 1 ? " is in maintenance" : " are in maintenance"),
         ].compactMap(\.self).joined(separator: ", and ")
     }
 
     /// What to do about the `unseen`.
     var unseenRemedy: String {
-        let ends = inMaintenance.map(Maintenance.end(on:)).joined(separator: ", and ")
-        if inMaintenance.count == unknownNodes.count {
+        let ends = leftAlone.map(Maintenance.end(on:)).joined(separator: ", and ")
+        if leftAlone.count == unknownNodes.count {
             return "First end the maintenance: \(ends)."
         }
         return "Make the node reachable or take it out of the manifest, then try again."
             + (ends.isEmpty ? "" : " Also end the maintenance: \(ends).")
     }
 
-    private var inMaintenance: [NodeName] { unknownNodes.filter { resting[$0] != nil } }
+    private var leftAlone: [NodeName] { unknownNodes.filter { inMaintenance[$0] != nil } }
 
     func node(_ name: NodeName) -> ObservedNode? { observed.nodes[name]?.value }
 

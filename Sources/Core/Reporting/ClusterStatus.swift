@@ -117,7 +117,7 @@ package struct ClusterStatus: Sendable {
     var isSeen: Bool { plan.health != .unknown }
 
     /// Ends with 0 only then: what needs attention soon wakes nobody.
-    package var isWell: Bool { plan.health == .healthy && verdict.level != .critical }
+    package var isHealthy: Bool { plan.health == .healthy && verdict.level != .critical }
 
     /// One a group of nodes where a component says the same.
     var waysIn: [(service: String, words: String)] {

@@ -13,7 +13,7 @@ extension Goal {
             return "Patroni is paused, and nobody takes over from a leader that fails; to end the"
                 + " pause: matriarch resume"
         case .paused(false): return "Patroni is not paused"
-        case .resting(let node):
+        case .inMaintenance(let node):
             return "nothing of \(name) runs on \(node), so it can be switched off now. When it is"
                 + " back: matriarch maintain … \(node) --done"
         case .working(let node, _):

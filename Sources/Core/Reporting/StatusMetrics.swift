@@ -35,7 +35,7 @@ extension ClusterStatus {
     private static let families = whole + ofMembers + ofPostgres + ofServers + ofPoolers + ofBackups
 
     private static let whole = [
-        Family("healthy", "1 where matriarch status ends with 0.") { one($0.isWell ? 1 : 0) },
+        Family("healthy", "1 where matriarch status ends with 0.") { one($0.isHealthy ? 1 : 0) },
         Family("verdict", "0: all is well. 1: it needs attention. 2: it needs somebody now.") {
             one(number($0.verdict.level))
         },

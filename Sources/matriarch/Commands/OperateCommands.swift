@@ -165,7 +165,7 @@ struct MaintainCommand: AsyncParsableCommand {
                 let names = nodes.map(\.rawValue).joined(separator: ", ")
                 throw UnknownName(text: "the manifest has no node \(name); it has \(names)")
             }
-            return isDone ? .working(name) : .resting(name)
+            return isDone ? .working(name) : .inMaintenance(name)
         }
     }
 
@@ -183,7 +183,7 @@ struct MaintainCommand: AsyncParsableCommand {
         var own = operation
         own.consent.yes = true
         for node in nodes {
-            try await own.reach { _ in .resting(node) }
+            try await own.reach { _ in .inMaintenance(node) }
             if own.isDryRun { continue }
             try await own.visit(node, running: command, desired)
             try await own.reach { _ in .working(node) }

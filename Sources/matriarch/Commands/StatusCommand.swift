@@ -62,7 +62,7 @@ struct StatusCommand: AsyncParsableCommand {
                 format == .text ? Console.show(manifest.typed(text)) : Console.write(text)
                 for session in sessions { await session.close() }
                 try results.throwFailures()
-                guard format == .prometheus || found.allSatisfy(\.status.isWell) else {
+                guard format == .prometheus || found.allSatisfy(\.status.isHealthy) else {
                     throw Ending.error.exitCode
                 }
                 return

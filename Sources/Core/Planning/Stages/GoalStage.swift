@@ -20,7 +20,7 @@ struct GoalStage: Stage {
             && (situation.health.leader != nil && !situation.health.isPaused
                 || !restarts.contains { isDown($0) && isMember($0) }):
             return restart(restarts, situation.health.leader)
-        case .leader, .successor, .restarted, .rebuilt, .resting: break
+        case .leader, .successor, .restarted, .rebuilt, .inMaintenance: break
         }
         IdentityStage(draft).refuse()
         guard MemberStage(draft).isSettled(), draft.blockers.isEmpty else { return }
@@ -44,7 +44,7 @@ struct GoalStage: Stage {
         case .rebuilt(let name, let since):
             guard let member = member(name) else { return }
             rebuild(member, leader, since)
-        case .resting(let node): StopStartStage(draft).stop(on: node, leader: leader)
+        case .inMaintenance(let node): StopStartStage(draft).stop(on: node, leader: leader)
         case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored: return
         }
     }

@@ -1,7 +1,7 @@
 /// What somebody has to see to among the members of Postgres.
 extension Concerns {
     /// A plan makes them anew.
-    func removed() {
+    func withoutContainer() {
         for name in situation.membersThatWere {
             tell(.replica, .critical, of: .member(name.service), "\(name) has no container")
         }
@@ -53,10 +53,11 @@ extension Concerns {
     }
 
     /// Nobody reaches their server from here, and the leader does not have them either.
-    func lost() {
+    func onSilentServers() {
         guard let view = health.leader.flatMap({ observed.views[$0]?.value }) else { return }
         for member in situation.topology.members
-        where situation.unknownNodes.contains(member.node) && situation.resting[member.node] == nil
+        where situation.unknownNodes.contains(member.node)
+            && situation.inMaintenance[member.node] == nil
         {
             // It may be out of reach from here alone.
             let isThere = view.members.contains {
@@ -77,7 +78,7 @@ extension Concerns {
     }
 
     /// They stream, and Patroni has lost etcd: it never goes back by itself to one that was made anew.
-    func strays() {
+    func withoutEtcd() {
         guard let leader = health.leader, health[leader].silence == nil else { return }
         for member in situation.live.values.sorted(by: { $0.name < $1.name }) {
             guard health.isSound(member.name), let silence = health[member.name].silence else {

@@ -50,7 +50,7 @@ extension StopStartStage {
             let start = draft.steps.first {
                 $0.action.traits(in: situation.topology).target == member.address
             }
-            guard kept.contains(slot), situation.resting[member.node] == nil,
+            guard kept.contains(slot), situation.inMaintenance[member.node] == nil,
                 start != nil || situation.health.isHealthy(member.name)
             else { continue }
             letGo(
@@ -58,7 +58,9 @@ extension StopStartStage {
                 because: "its maintenance is over, and it streams", after: start.map { [$0.id] })
         }
         // While a server rests, its members may not tell what Patroni calls them.
-        guard node == nil, situation.resting.isEmpty, situation.unknownNodes.isEmpty else { return }
+        guard node == nil, situation.inMaintenance.isEmpty, situation.unknownNodes.isEmpty else {
+            return
+        }
         let present = Set(situation.topology.members.map(\.name)).union(situation.live.keys)
         for slot in kept.subtracting(present.map(situation.observed.slotName)).sorted() {
             letGo(slot, of: slot, because: "no member has that name any more")
