@@ -195,15 +195,18 @@ import Testing
         try place.write(
             #"""
             [{"Id":"\#(id)","Names":["/a*"],"Image":"Id","ImageID":"\#(image)","Command":"",
-            "Labels":{"a":"\"Id\":\"bad\"","b":"Id:bad","Id":"; touch x","c":"ImageID","ImageID":""}},
-            {"Id":"beef","NetworkID":"bad","ImageID":"\#(image)"}]
+            "Labels":{"a":"\"Id\":\"bad\"","b":"Id:bad","Id":"; touch x","c":"ImageID","ImageID":""},
+            "State":"running","Mounts":[{"Destination":"/home/postgres"},{"Destination":"/home/postgres/pgdata"}]},
+            {"Id":"dead","State":"exited","Mounts":[{"Destination":"/home/postgres"}]},
+            {"Id":"cafe","State":"running","Mounts":[{"Source":"/home/postgres","Destination":"/home"}]},
+            {"Id":"beef","NetworkID":"bad","ImageID":"\#(image)","State":"paused",
+            "Mounts":[{"Destination":"/home/postgres/pgdata"}]}]
             """#, "list", mode: 0o644)
         try place.program(
             "curl",
             #"""
             case $* in
             *'all=1&filters='*'%3Dapp%22%5D%7D') exec cat "$HOME/list" ;;
-            *'?filters='*'%3Dapp%22%5D,%22volume%22:%5B%22/home/postgres%22,'*'%5D%7D') exec cat "$HOME/list" ;;
             esac
             for url; do
                 case $url in http:*) printf 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}' ;; esac
@@ -221,7 +224,8 @@ import Testing
         #expect(
             sections.responses.map(\.path) == [
                 "/containers/json", "/volumes", "/containers/\(id)/json", "/images/\(image)/json",
-                "/containers/beef/json", "/images/a%27%3B%20touch%20x%3B%20%27:latest/json",
+                "/containers/dead/json", "/containers/cafe/json", "/containers/beef/json",
+                "/images/a%27%3B%20touch%20x%3B%20%27:latest/json",
                 "/images/haproxy:3.0/json", "/containers/json?all=1",
             ])
     }

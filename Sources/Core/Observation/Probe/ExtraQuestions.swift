@@ -74,14 +74,10 @@ package struct ExtraQuestions: Hashable, Sendable {
     private var members: String {
         let words = ofMembers.keys.sorted().map { "\"\($0):$id\"" }.joined(separator: " ")
         return """
-            for id in $(if [ $with = curl ]; then
-                list "filters=${filter%\\%7D},%22volume%22:%5B%22/home/postgres%22,%22/home/postgres/pgdata%22%5D%7D" 3 |
-                    grep -o '"Id":"[0-9a-f][0-9a-f]*"'
-            else
+            [ $with = curl ] || members=$(
                 timeout 3 docker ps -q --no-trunc --filter "label=com.docker.compose.project=$project" \
-                    --filter volume=/home/postgres --filter volume=/home/postgres/pgdata 2>/dev/null
-            fi); do
-            id=${id#*:?} id=${id%\\\"}
+                    --filter volume=/home/postgres --filter volume=/home/postgres/pgdata 2>/dev/null)
+            for id in $members; do
             set -- "$@" \(words)
             done
             """
@@ -104,10 +100,33 @@ extension NodeProbe {
                 case $line in *'"currentContext"'*) with=client ;; esac
             done <"${DOCKER_CONFIG:-$HOME/.docker}/config.json"
         fi
-        list() {
-            curl -q -g -s -f -m "${2:-15}" --noproxy '*' --unix-socket $socket \
-                "http://docker$api/containers/json?$1"
-        }
+
+        # The project's containers: what to ask docker of them, and which of them run with Spilo's data.
+        requests= members=
+        add() { case " $requests " in *" $1 "*) ;; *) requests="$requests $1" ;; esac; }
+        if [ $with = curl ] && rest=$(curl -q -g -s -f -m 15 --noproxy '*' --unix-socket $socket \
+            "http://docker$api/containers/json?all=1&filters=$filter"); then
+            # One pass over what stands between the quotes: cutting the text again and again took a
+            # shell longer than docker's answer. An escaped quote leaves its backslash in the word.
+            set -f
+            IFS=\" key= id= running=
+            for word in $rest; do
+                case $key$word in
+                    Id: | ImageID: | State: | Destination:) key=$key:; continue ;;
+                    Id:*[!0-9a-f]* | ImageID:*[!0-9a-z:]*) ;;
+                    Id:?*) id=$word running=; add "/containers/$id/json" ;;
+                    ImageID:?*) add "/images/$word/json" ;;
+                    State:running | State:paused | State:restarting) running=$id ;;
+                    Destination:/home/postgres | Destination:/home/postgres/pgdata)
+                        members="$members $running" running= ;;
+                esac
+                case $key:$word in :Id | :ImageID | :State | :Destination) key=$word ;; *) key= ;; esac
+            done
+            unset IFS rest
+            set +f
+        else
+            with=client
+        fi
 
         """#
 }

@@ -210,29 +210,8 @@ package enum NodeProbe {
         case $ours in *"$signature"*) names= ;; esac
         section listening "$(ss -Hltn$names 2>/dev/null)"
 
-        # Requests that need the containers' ids: found by curl, else by the client itself.
-        requests=
-        add() { case " $requests " in *" $1 "*) ;; *) requests="$requests $1" ;; esac; }
-        if [ $with = curl ]; then rest=$(list "all=1&filters=$filter") || with=client; fi
-        if [ $with = curl ]; then
-            # One pass over what stands between the quotes: cutting the text again and again took a
-            # shell longer than docker's answer. An escaped quote leaves its backslash in the word.
-            set -f
-            IFS=\" key=
-            for word in $rest; do
-                case $key$word in
-                    Id: | ImageID:) key=$key: ;;
-                    Id:*) key=
-                        case $word in *[!0-9a-f]* | '') ;; *) add "/containers/$word/json" ;; esac ;;
-                    ImageID:*) key=
-                        case $word in *[!0-9a-z:]* | '') ;; *) add "/images/$word/json" ;; esac ;;
-                    *) key=
-                        case $word in Id | ImageID) key=$word ;; esac ;;
-                esac
-            done
-            unset IFS
-            set +f
-        else
+        # Requests that need the containers' ids, where curl has not found them.
+        if [ $with = client ]; then
             listed=$(docker ps -a --no-trunc --filter "label=com.docker.compose.project=$project" \
                 --format '{{.ID}} {{.Image}}') || {
                 section docker silent
