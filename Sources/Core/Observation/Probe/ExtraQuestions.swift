@@ -111,16 +111,17 @@ extension NodeProbe {
             set -f
             IFS=\" key= id= running=
             for word in $rest; do
-                case $key$word in
-                    Id: | ImageID: | State: | Destination:) key=$key:; continue ;;
-                    Id:*[!0-9a-f]* | ImageID:*[!0-9a-z:]*) ;;
-                    Id:?*) id=$word running=; add "/containers/$id/json" ;;
-                    ImageID:?*) add "/images/$word/json" ;;
-                    State:running | State:paused | State:restarting) running=$id ;;
-                    Destination:/home/postgres | Destination:/home/postgres/pgdata)
+                case $key=$word in
+                    =Id | =ImageID | =State | =Destination) key=$word; continue ;;
+                    Id=: | ImageID=: | State=: | Destination=:) key=$key:; continue ;;
+                    Id:=*[!0-9a-f]* | ImageID:=*[!0-9a-z:]*) ;;
+                    Id:=?*) id=$word running=; add "/containers/$id/json" ;;
+                    ImageID:=?*) add "/images/$word/json" ;;
+                    State:=running | State:=paused | State:=restarting) running=$id ;;
+                    Destination:=/home/postgres | Destination:=/home/postgres/pgdata)
                         members="$members $running" running= ;;
                 esac
-                case $key:$word in :Id | :ImageID | :State | :Destination) key=$word ;; *) key= ;; esac
+                key=
             done
             unset IFS rest
             set +f
