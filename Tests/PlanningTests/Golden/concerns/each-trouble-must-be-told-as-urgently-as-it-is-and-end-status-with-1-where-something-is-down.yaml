@@ -123,14 +123,14 @@ applied: {}
 seen: { postgres-2: { postgres: { damagedPage: { database: crm, seconds: 300 } } } }
 concerns: |
   exit 1
-  critical data postgres-2: postgres-2 read damaged data of crm 5 min ago: its disk or its memory may be broken. To do: copy the data from another member: matriarch rebuild postgres-2
+  critical damage postgres-2: postgres-2 read damaged data of crm 5 min ago: its disk or its memory may be broken. To do: copy the data from another member: matriarch rebuild postgres-2
 ---
 # The leader's damaged data.
 from: bases/the-leader-says-how-it-is
 seen: { postgres-1: { postgres: { damagedPage: { database: "", seconds: 7200 } } } }
 concerns: |
   exit 1
-  critical data postgres-1: postgres-1 read damaged data 2 h ago: its disk or its memory may be broken. To do: matriarch switchover, and then copy the data from another member: matriarch rebuild postgres-1
+  critical damage postgres-1: postgres-1 read damaged data 2 h ago: its disk or its memory may be broken. To do: matriarch switchover, and then copy the data from another member: matriarch rebuild postgres-1
 ---
 # A member that ran out of memory.
 applied: {}
@@ -534,4 +534,6 @@ concerns: |
 # A container that ends again and again.
 applied: {}
 seen: { node-1 node-2 node-3: { clock: 100000 }, haproxy@node-2: { container: { restartCount: 7, startedAt: 99880 } } }
-concerns:
+concerns: |
+  exit 0
+  warning crash haproxy on node-2: haproxy on node-2 has ended 7 times, last 2 min ago, and docker started it again. To do: see why: matriarch logs haproxy@node-2 --errors

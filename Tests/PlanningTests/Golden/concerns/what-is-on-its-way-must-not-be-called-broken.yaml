@@ -1,7 +1,7 @@
 # Yellow: nobody is woken by it.
 seen: { postgres-3: { state: creating replica, replicationState: null } }
 status: |
-  crm is not whole yet: postgres-3 is creating replica. postgres-1 leads (since the cluster was made).
+  crm works, and a part is on its way: postgres-3 is creating replica. postgres-1 leads (since the cluster was made).
 
   member      node    role     state             lag  image
   postgres-1  node-1  leader   running           –    spilo-17:4.0-p2

@@ -1,4 +1,5 @@
 applied: { services: { pooler: { image: "mine:1" } } }
 manifest: { services: null }
 only: [pooler]
-plan:
+plan: |
+  [] -> #1 remove:pooler@node-1, left the manifest

@@ -14,6 +14,7 @@ verify: |
   holds: the servers' clocks agree: within half a minute
   holds: the lead rests: it moves seldom
   holds: all data is in volumes: none is in a container
+  unknown: no data is damaged: the leader's Postgres could not be asked
   holds: no process was killed: none lately
   unknown: clients get connections: the leader's Postgres could not be asked
   unknown: transaction numbers are left: the leader's Postgres could not be asked

@@ -20,6 +20,7 @@ verify: |
   holds: the servers' clocks agree: within half a minute
   holds: the lead rests: it moves seldom
   holds: all data is in volumes: none is in a container
+  holds: no data is damaged: none was read
   holds: no process was killed: none lately
   holds: clients get connections: enough are left
   holds: transaction numbers are left: enough for long
