@@ -5,8 +5,8 @@ extension String {
         utf8Span.span.place(of: word.utf8Span.span, from: 0) != nil
     }
 
-    /// The text with every place of the word taken out.
-    func without(_ word: String) -> String {
+    /// At every place of the word.
+    func with(_ other: String, inPlaceOf word: String) -> String {
         let (text, sought) = (utf8Span.span, word.utf8Span.span)
         guard !sought.isEmpty, var place = text.place(of: sought, from: 0) else { return self }
         let bytes = Array(utf8)
@@ -14,6 +14,7 @@ extension String {
         var end = 0
         while true {
             kept += bytes[end..<place]
+            kept += other.utf8
             end = place + sought.count
             guard let next = text.place(of: sought, from: end) else { break }
             place = next
@@ -24,11 +25,15 @@ extension String {
 
 extension Span<UInt8> {
     fileprivate func place(of word: Span<UInt8>, from start: Int) -> Int? {
+        guard !word.isEmpty else { return start }
+        let (first, last) = (word[0], count - word.count)
         var place = start
-        while place + word.count <= count {
-            var length = 0
-            while length < word.count, self[place + length] == word[length] { length += 1 }
-            if length == word.count { return place }
+        while place <= last {
+            if self[place] == first {
+                var length = 1
+                while length < word.count, self[place + length] == word[length] { length += 1 }
+                if length == word.count { return place }
+            }
             place += 1
         }
         return nil

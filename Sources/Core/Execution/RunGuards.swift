@@ -186,7 +186,8 @@ extension Run {
 
     mutating func tell(_ position: Int, _ event: Event, text: String) {
         // Postgres logs the same again every few seconds.
-        let words = text.replacing(/\ \(logged at [^)]*\)/, with: "")
+        let words =
+            text.holds("(logged at ") ? text.replacing(/\ \(logged at [^)]*\)/, with: "") : text
         guard states[position].told != words else { return }
         states[position].told = words
         emit(event)

@@ -15,8 +15,7 @@ package enum ShellWord {
     /// By bytes: a quote with a combining mark after it is another character to Swift, and to a shell
     /// the end of the word.
     package static func quoted(_ text: String) -> String {
-        let parts = text.utf8.split(separator: UInt8(ascii: "'"), omittingEmptySubsequences: false)
-        return "'" + parts.map { String(Substring($0)) }.joined(separator: "'\\''") + "'"
+        "'\(text.with(#"'\''"#, inPlaceOf: "'"))'"
     }
 }
 

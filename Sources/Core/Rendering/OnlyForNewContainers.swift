@@ -42,6 +42,6 @@ enum OnlyForNewContainers {
     /// A text of settings, or a file in which it stands between quotes, as an older version wrote it.
     static func removed(from text: String) -> String {
         guard text.holds("create_replica_method") else { return text }
-        return words.reduce(text) { $0.without($1) }
+        return words.reduce(text) { $0.with("", inPlaceOf: $1) }
     }
 }

@@ -68,13 +68,15 @@ final class Controller: NodeShell, WebClient, NodeHolder {
         if query.script.text.hasSuffix("flock 8\n") {
             return try await awaitEnd(on: node, limit: query.script.limit)
         }
-        if query.script.text.holds(PoolerPause.state), !query.script.text.holds("SHOW POOLS") {
+        // The longest by far, and the most frequent: searched once.
+        let isLook = query.script.text.hasPrefix("project=")
+        if !isLook, query.script.text.holds(PoolerPause.state),
+            !query.script.text.holds("SHOW POOLS")
+        {
             return try await lookForLeader(from: node)
         }
         await time.sleep(for: world.latency)
         let now = time.now
-        // The longest by far, and the most frequent: searched once.
-        let isLook = query.script.text.hasPrefix("project=")
         let isForBackups = !isLook && query.script.text.holds(Backups.program)
         let isForLeader = !isLook && query.script.text.holds("IDENTIFY_SYSTEM")
         let isForPooler = !isLook && query.script.text.holds("SHOW POOLS")
