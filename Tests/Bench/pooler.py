@@ -25,8 +25,9 @@ ROLE, PASSWORD, DATABASE, SCALE = "bench", "of a benchmark", "crm", 20
 UPDATE = f"""\\set id random(1, {100_000 * SCALE})
 UPDATE pgbench_accounts SET abalance = abalance + 1 WHERE aid = :id;
 """
-# Of the longest wait, above what the writer felt.
+# Of the longest wait, above the pause without a pooler.
 WAIT_BAR = 0.5
+LEAST = 100_000
 SECONDS = 10
 
 
@@ -118,15 +119,16 @@ def updates(runs, pooler):
 
 
 def compare(runs):
-    """Prints the bars; whether both are held."""
+    """Prints the bars; whether they are held."""
     _, cut, _, pauses = zip(*updates(runs, pooler=False))
     done, failed, waits, _ = zip(*updates(runs, pooler=True))
-    above = median(waits) - median(pauses)
-    print(f"bar: no transaction fails, of {sum(done)}: {sum(failed)} failed, and {sum(cut)} without the pooler "
-          f"{verdict(not any(failed))}")
-    print(f"bar: the longest wait at most {WAIT_BAR} s above the pause without the pooler, medians: "
-          f"{median(waits):.2f} s and {median(pauses):.2f} s {verdict(above <= WAIT_BAR)}")
-    return not any(failed) and above <= WAIT_BAR
+    is_whole = not any(failed) and sum(done) >= LEAST
+    is_quick = all(pick(waits) - pick(pauses) <= WAIT_BAR for pick in (median, max))
+    print(f"bar: none of {LEAST} transactions or more fails: {sum(failed)} of {sum(done)}, and {sum(cut)} without "
+          f"the pooler {verdict(is_whole)}")
+    print(f"bar: the longest wait at most {WAIT_BAR} s above the pause without the pooler: {max(waits):.2f} s and "
+          f"{max(pauses):.2f} s, medians {median(waits):.2f} s and {median(pauses):.2f} s {verdict(is_quick)}")
+    return is_whole and is_quick
 
 
 def failover():
