@@ -338,6 +338,19 @@ struct ClosedPortTests {
         #expect(look.closedPorts(found, of: places)?.measured == "203.0.113.1:2379 is open")
     }
 
+    /// `verify` found all ports open at a name that led to the private address.
+    @Test("an alias of SSH must not be tried, but the public address that the server has")
+    func alias() throws {
+        let look = try look {
+            $0.nodes[0].privateAddress = $0.nodes[0].address
+            $0.nodes[0].address = "db-1"
+        }
+        #expect(look.withUntoldAddress.contains("node-1") && look.closedPorts().isEmpty)
+        let facts = ServerFacts(output: Array("address eth0 203.0.113.7/24\n".utf8))
+        let places = look.closedPorts(["node-1": .known(facts)])
+        #expect(places["node-2"]?.contains(Endpoint("203.0.113.7", 2379)) == true)
+    }
+
     @Test("servers with one address each have nothing to try")
     func oneAddress() throws {
         let look = try look { _ in }
@@ -352,7 +365,7 @@ struct ClosedPortTests {
             let facts = ServerFacts(
                 output: Array("address wg0 10.0.0.11/24\naddress eth0 203.0.113.7/24\n".utf8))
             let found: [NodeName: Reading<ServerFacts>] =
-                look.openEverywhere.contains("node-1") ? ["node-1": Reading.known(facts)] : [:]
+                look.withUntoldAddress.contains("node-1") ? ["node-1": Reading.known(facts)] : [:]
             return Set(look.closedPorts(found).values.joined())
         }
         #expect(try places(nil) == [Endpoint("203.0.113.7", 5432)])

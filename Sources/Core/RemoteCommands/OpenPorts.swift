@@ -37,21 +37,21 @@ package enum OpenPorts {
 }
 
 extension Look {
-    /// Servers of which the manifest has a private address alone: they may have a public one, too, and their
-    /// database answers at each.
-    package var openEverywhere: [NodeName] {
+    /// Servers that may have a public address which the manifest does not tell. Where it has a private address
+    /// alone, their database answers at each.
+    package var withUntoldAddress: [NodeName] {
         let desired = topology.desired
         return desired.isSingleNode
             ? []
             : desired.nodes.filter {
                 desired.clientAddress(of: $0) == nil
-                    && NetworkAddress($0.address) == .privateNetwork
+                    ? NetworkAddress($0.address) == .privateNetwork : $0.hasAlias
             }.map(\.name)
     }
 
     /// What is published in the private network alone must answer at no other address: what to try, by the
     /// server to try it from. Empty where servers have one address each.
-    /// - Parameter facts: of those that are open everywhere.
+    /// - Parameter facts: of those with an untold address.
     package func closedPorts(
         _ facts: [NodeName: Reading<ServerFacts>] = [:]
     ) -> [NodeName: [Endpoint]] {
@@ -62,13 +62,13 @@ extension Look {
             let hidden = facts[node.name]?.value?.addresses.map(\.text)
                 .first { NetworkAddress($0) == .everyones }
             let place = hidden ?? node.address
-            guard hidden != nil || node.privateAddress != nil, place != node.privateAddress else {
-                continue
-            }
+            guard hidden != nil || node.privateAddress != nil && !node.hasAlias,
+                place != node.privateAddress
+            else { continue }
             var ports: [PortMapping] = []
             for (address, spec) in blueprint.containers where address.node == node.name {
                 ports += spec.ports.filter { port in
-                    hidden == nil
+                    hidden == nil || node.hasAlias
                         ? port.hostAddress == node.privateAddress
                         : port.isOnEveryAddress && port.container == ContainerPort.postgres
                 }
@@ -106,5 +106,12 @@ extension Look {
         return silent.isEmpty
             ? Promise(name, .holds, "\(tried) of \(tried), tried from another server")
             : Promise(name, .unknown, silent.joined(separator: "; "))
+    }
+}
+
+extension Node {
+    /// Its address is a name without a domain, as in `~/.ssh/config`. It may stand for the private address.
+    fileprivate var hasAlias: Bool {
+        privateAddress != nil && !address.holds(".") && !address.holds(":")
     }
 }

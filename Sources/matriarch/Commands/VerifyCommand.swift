@@ -65,7 +65,7 @@ struct VerifyCommand: AsyncParsableCommand {
             for _ in 0..<2 where look.observed.backups?.isBeingAsked == true {
                 look = try await session.look(at: desired)
             }
-            let facts = await session.nodes.ask(look.openEverywhere) {
+            let facts = await session.nodes.ask(look.withUntoldAddress) {
                 ServerFacts.question(on: $0)
             }
             let places = look.closedPorts(facts)
