@@ -87,7 +87,7 @@ import Testing
             first.causes.first
                 == .missing(
                     "database crm was not prepared yet; what the database already has stays, but"
-                        + " authenticator get the passwords of the manifest"))
+                        + " the manifest sets the passwords of authenticator"))
     }
 
     @Test("loading an image may take as long as its step says")

@@ -15,7 +15,7 @@ struct DatabaseStage: Stage {
         let roles = text.rolesWithPassword.joined(separator: ", ")
         let kept =
             "what the database already has stays"
-            + (roles.isEmpty ? "" : ", but \(roles) get the passwords of the manifest")
+            + (roles.isEmpty ? "" : ", but the manifest sets the passwords of \(roles)")
         if let lack = notes.first.flatMap(text.lack) {
             causes.append(.broken(lack))
             causes.append(.topology(kept))
