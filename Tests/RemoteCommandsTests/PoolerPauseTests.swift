@@ -149,8 +149,11 @@ struct PoolerPauseTests {
         let held = try shell.start(hold.command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
         #expect(isPaused)
-        let asked = try scratch.calls().filter { $0.hasPrefix("-X") && !$0.contains("SELECT") }
-        #expect(asked.map { $0.contains("SHOW POOLS") } == [true, true, false])
+        let asked = try scratch.calls().filter { $0.contains("SHOW POOLS") || $0.contains("PAUSE") }
+        #expect(asked.map { $0.contains("SET default_pool_size = 1") } == [true, true, false])
+        try until("pools may grow again") {
+            (try? scratch.calls().contains { $0.contains("RELOAD") }) == true
+        }
         held.end()
     }
 }

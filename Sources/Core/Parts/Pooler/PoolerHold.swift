@@ -74,24 +74,24 @@ struct PoolerPause {
     /// Goes on where not all transactions ended in time.
     ///
     /// PAUSE cuts off logins to the leader that are under way. PgBouncer then takes the leader for broken, and
-    /// refuses clients after the pause: so it waits for a moment without any. A pause may also come late, after its end.
+    /// refuses clients after the pause. So no pool may grow any more, until `watch` has the settings read again, and
+    /// it waits for the last login. A pause may also come late, after its end.
     private var pause: String {
         """
-        database=$1
         ask() {
-          timeout "$1" psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
-        -U \(Pooler.role) -d "$database" -c '\(Self.leaderStart)' 2> /dev/null
+          timeout 1 psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
+        -U \(Pooler.role) -d "$1" -c '\(Self.leaderStart)' 2> /dev/null
         }
         clock() { read -r time _ < /proc/uptime; echo "${time%.*}${time#*.}"; }
         isMine() { read -r whose 2> /dev/null < \(mark) && [ "$whose" = "$mine" ]; }
-        since=$(ask 1) || since=$(ask 1)
+        since=$(ask "$1") || since=$(ask "$1")
         [ -n "$since" ] || { echo 'PgBouncer does not reach the leader' >&2; exit 1; }
         mine=$$-$(clock)
         rm -f \(mark).*
         echo "$mine" > \(mark)
         for turn in 1 2 3 4 5 6 7 8 9 10; do
-          \(console("SHOW POOLS", "-x")) | grep -q '^sv_login|[1-9]' || break
-          sleep 0.1
+          \(console("SHOW POOLS", "-x -c 'SET default_pool_size = 1'")) | grep -q '^sv_login|[1-9]' || break
+          sleep 0.05
         done
         begun=$(clock)
         { \(watch)
@@ -103,17 +103,15 @@ struct PoolerPause {
         """
     }
 
-    /// Ends the pause. Up to six questions are under way: HAProxy keeps one for a second that it sent to a leader
+    /// Ends the pause. No question waits for the one before it: HAProxy keeps one for a second that it sent to a leader
     /// who has just stopped. At first the processor is left to Patroni, which needs longer in any case.
     private var watch: String {
         """
         goOn() { \(console("RESUME")) && echo $(($(clock) - begun)) > \(over); }
           sleep 0.5
-          set --
+          \(console("RELOAD"))
           while isMine && [ ! -e \(over) ] && [ $(($(clock) - begun)) -lt \(100 * longest) ]; do
-            { now=$(ask 2) && [ "${now:-$since}" != "$since" ] && isMine && [ ! -e \(over) ] && goOn; } &
-            set -- "$@" $!
-            [ $# -lt 6 ] || { wait "$1"; shift; }
+            { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && isMine && [ ! -e \(over) ] && goOn; } &
             sleep 0.1
           done
           if [ ! -e \(over) ] && { isMine || [ ! -e \(mark) ]; }; then goOn; fi
