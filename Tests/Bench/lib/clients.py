@@ -5,6 +5,7 @@ import os
 import select
 import signal
 import subprocess
+import time
 
 import lab
 from measure import BenchError
@@ -29,6 +30,7 @@ class Client:
             self.__exit__()
             raise BenchError(f"{self.command[0]} did not begin within 60 s: " + (
                 line.decode(errors="replace").strip() or "no connection"))
+        self.began = time.time()
         return self
 
     def __exit__(self, *_):
