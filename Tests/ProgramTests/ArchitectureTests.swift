@@ -67,7 +67,8 @@ struct ArchitectureTests {
         let editors: Set = [
             "Core/Planning/Draft+Dropped.swift", "Core/Planning/PlanRedaction.swift",
         ]
-        let edit = #/\bsteps\[\w+\]\.\w+(\.\w+\(| \+?= )|\bsteps\.(insert|remove)|\bdraft\.steps = /#
+        let edit =
+            #/\bsteps\[\w+\]\.\w+(\.\w+\(| \+?= )|\bsteps\.(insert|remove)|\bdraft\.steps = /#
         for file in try sources(of: "Sources/Core/Planning")
             + sources(of: "Sources/Core/Parts")
         where !editors.contains(String(file.path.dropFirst("Sources/".count))) {
