@@ -28,6 +28,7 @@ struct PoolerPauseTests {
             """
             cd '\(scratch.path)'
             for word; do
+              echo "$word" >> asked
               case $word in
                 PAUSE) [ ! -e busy ] || { touch paused; exit 124; }; touch paused ;;
                 RESUME) rm paused || exit ;;
@@ -149,10 +150,12 @@ struct PoolerPauseTests {
         let held = try shell.start(hold.command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
         #expect(isPaused)
-        let asked = try scratch.calls().filter { $0.contains("SHOW POOLS") || $0.contains("PAUSE") }
-        #expect(asked.map { $0.contains("SET default_pool_size = 1") } == [true, true, false])
+        let (small, look) = ("SET default_pool_size = 1", "SHOW POOLS")
+        let asked = try scratch.text("asked").split(separator: "\n").map(String.init)
+        #expect(
+            asked.filter([small, look, "PAUSE"].contains) == [small, look, small, look, "PAUSE"])
         try until("pools may grow again") {
-            (try? scratch.calls().contains { $0.contains("RELOAD") }) == true
+            (try? scratch.text("asked").contains("RELOAD")) == true
         }
         held.end()
     }
