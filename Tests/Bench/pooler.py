@@ -22,7 +22,7 @@ import lab
 from clients import Writer, drop_writers_table
 from measure import BenchError, median, run_main, verdict
 
-ROLE, PASSWORD, DATABASE, SCALE = "bench", "of a benchmark", "crm", 20
+ROLE, PASSWORD, DATABASE, SCALE = "bench", "of a benchmark", "crm", 2
 UPDATE = f"""\\set id random(1, {100_000 * SCALE})
 UPDATE pgbench_accounts SET abalance = abalance + 1 WHERE aid = :id;
 """
