@@ -138,6 +138,9 @@ extension ObservedContainer {
         let times = [self, other].map { $0.createdAt ?? 0 }
         return times[0] != times[1] ? times[0] > times[1] : id < other.id
     }
+
+    /// By docker's or a person's hand: no exit code, success, or the end by a signal.
+    var wasStopped: Bool { state == .exited && [nil, 0, 130, 137, 143].contains(exitCode) }
 }
 
 /// Work on a member's data that may take hours and is worth nothing when it is cut short.

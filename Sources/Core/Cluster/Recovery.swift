@@ -11,7 +11,10 @@ package enum Recovery: String, CaseIterable, Sendable {
     /// Quicker checks than every 200 ms would gain nothing: HAProxy finds a new leader with the next one.
     var times: Times {
         switch self {
-        case .fast: Times(ttl: .seconds(20), loopWait: .seconds(5), retryTimeout: .seconds(5))
+        case .fast:
+            Times(
+                ttl: .seconds(20), loopWait: .seconds(5), retryTimeout: .seconds(5),
+                startsLeader: true)
         case .balanced: Times(ttl: .seconds(30), loopWait: .seconds(10), retryTimeout: .seconds(10))
         case .calm:
             Times(
@@ -33,6 +36,8 @@ package enum Recovery: String, CaseIterable, Sendable {
         var badChecks = 3
         /// The pooler lets a login wait for so long, and a query twice as long. Both outlast an election and a hold.
         var poolerLogin: Duration = .seconds(60)
+        /// An apply starts a leader whose container was stopped, and waits for no election.
+        var startsLeader = false
     }
 }
 

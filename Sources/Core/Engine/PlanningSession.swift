@@ -9,7 +9,7 @@ package struct PlanningSession: Sendable {
     /// Fresh ones, for a closer look and for a run.
     let readings: @Sendable (Topology) -> any ReadingSource
     private let key: ContentKey?
-    private let settling = Settling()
+    private let settling: Settling
 
     /// - Parameters:
     ///   - secrets: `nil` plans without them.
@@ -22,6 +22,7 @@ package struct PlanningSession: Sendable {
         observe: @escaping @Sendable (Set<ReadingNeed>) async -> Observed
     ) {
         self.desired = desired
+        settling = Settling(desired.rollout)
         self.secrets = secrets
         self.goal = goal
         self.options = options

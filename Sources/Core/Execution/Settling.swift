@@ -5,8 +5,12 @@ import Synchronization
 package final class Settling: Sendable {
     /// How long it waited, in all looks together.
     private let spent: Mutex<Duration>
+    private let rollout: Rollout
 
-    package init() { spent = Mutex(.zero) }
+    package init(_ rollout: Rollout = Rollout()) {
+        spent = Mutex(.zero)
+        self.rollout = rollout
+    }
 
     /// - Parameters:
     ///   - waiting: told what is waited for, each time that it changes.
@@ -19,7 +23,7 @@ package final class Settling: Sendable {
         while true {
             let began = time.now
             let observed = await observe()
-            guard let motion = Transition.seen(in: observed), !Task.isCancelled,
+            guard let motion = Transition.seen(in: observed, with: rollout), !Task.isCancelled,
                 spent.withLock({ $0 }) < Transition.patience(observed)
             else { return observed }
             if motion != told { waiting(motion) }

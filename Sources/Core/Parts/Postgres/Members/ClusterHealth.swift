@@ -35,6 +35,12 @@ package struct ClusterHealth: Sendable {
     /// The leader as it is.
     var leading: Member? { leader.map { self[$0] } }
 
+    /// Nobody leads, and the leader's key in etcd is still that of a member whose container was stopped.
+    var isLeaderStopped: Bool {
+        let named = observed.views.values.compactMap(\.value).flatMap(\.leaders)
+        return leaders.isEmpty && !named.isEmpty && named.allSatisfy { self[$0].wasStopped }
+    }
+
     package var isPaused: Bool {
         members.values.contains { $0.answer?.isPaused == true }
             || observed.views.values.contains { $0.value?.isPaused == true }

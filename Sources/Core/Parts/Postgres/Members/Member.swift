@@ -45,6 +45,8 @@ package struct Member: CustomStringConvertible, Sendable {
     /// The leader's own word, from `pg_stat_replication`.
     let isStreamedTo: Bool
     private var containers: [ContainerState] = []
+    /// Its container is there, and was stopped.
+    private(set) var wasStopped = false
     /// Since its container started, by the server that shows it.
     private var uptimes: [NodeName: Duration] = [:]
     private(set) var work: [DataWork] = []
@@ -65,6 +67,7 @@ package struct Member: CustomStringConvertible, Sendable {
         isStreamedTo = leading?.replication[name.rawValue]?.state == "streaming"
         for (node, reading) in observed.nodes {
             guard let container = reading.value?.container(name.service) else { continue }
+            wasStopped = container.wasStopped && (wasStopped || containers.isEmpty)
             containers.append(container.state)
             if let work = observed.work(in: container) { self.work.append(work) }
             if container.state == .running {

@@ -49,7 +49,7 @@ struct MemberStanding {
             let cause = Cause.broken("its container is \(container.state.rawValue)")
             // Without a leader the stopped come up as they are, side by side; what ended by itself
             // or never ran would do so again.
-            return changes.isEmpty || (situation.health.leader == nil && Self.wasStopped(container))
+            return changes.isEmpty || (situation.health.leader == nil && container.wasStopped)
                 ? .start([cause]) : .recreation(fields + [cause])
         case .restarting:
             return .recreation(
@@ -195,11 +195,6 @@ struct MemberStanding {
         }
         let mine = member.answer?.timeline
         return member.isWrecked || (mine != nil && mine != leading?.timeline)
-    }
-
-    /// By docker's or a person's hand: no exit code, success, or the end by a signal.
-    private static func wasStopped(_ container: ObservedContainer) -> Bool {
-        container.state == .exited && [nil, 0, 130, 137, 143].contains(container.exitCode)
     }
 
     /// A restart since it was created, and lately: that was the milder try. One before that belongs to another
