@@ -49,6 +49,14 @@ import Testing
         #expect(looks.words.withLock { $0 } == ["pg-2 is stopping", "pg-2 is starting"])
     }
 
+    @Test("nothing must be waited for where something better can be done")
+    func urgent() async {
+        let (looks, time) = (Looks([.starting]), StepTime())
+        _ = await Settling().look(
+            time: time, waiting: { _ in }, observe: { looks.next() }, isUrgent: { _ in true })
+        #expect(looks.taken == 1)
+    }
+
     @Test("who starts for ever must not be waited for for ever, nor a second time")
     func bounded() async {
         let settling = Settling()

@@ -154,7 +154,7 @@ struct Stage {
                 separator: "\n", omittingEmptySubsequences: false
             ).filter(isTold).joined(separator: "\n")
         case .transition:
-            return Transition.seen(in: world.observed, with: world.desired.rollout).map {
+            return look.transition.map {
                 "\($0), for up to \(Transition.patience(world.observed).text)"
             } ?? ""
         case .verify:

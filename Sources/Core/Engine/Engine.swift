@@ -40,7 +40,7 @@ package struct Engine: Sendable {
             nodes throws(Refusal) in
             try await lock(nodes, for: shown, order)
         } look: { () throws(Refusal) in
-            try await session.lookAtRest { user.tell(.settling($0)) }
+            try await session.lookAtRest(toAct: true) { user.tell(.settling($0)) }
         } reached: {
             $0.reached
         }

@@ -29,6 +29,23 @@ extension Look {
         }
     }
 
+    /// What an apply would wait for first.
+    package var transition: String? { onlyStartsLeader ? nil : Transition.seen(in: observed) }
+
+    /// Whether the plan is to start a stopped leader before its key runs out, and the manifest wants that. Any other
+    /// change needs a leader to be planned well. Without one, Patroni's settings get no step at all.
+    var onlyStartsLeader: Bool {
+        let desired = topology.desired
+        guard desired.rollout.recoveryTimes.startsLeader, let leader = health.stoppedLeader,
+            plan.blockers.isEmpty, plan.steps.count == 1,
+            case .container(.start, let address, _) = plan.steps[0].action,
+            address.service == leader.service,
+            let settings = observed.configuration?.value
+        else { return false }
+        return ConfigurationDifference.patch(
+            from: settings, to: desired.postgres.configuration, key: observed.key) == nil
+    }
+
     /// What Postgres has to be asked for this plan, besides its vitals: how large the leader is, and which of its
     /// tables no replica has. That takes long to count.
     /// - Parameter withCosts: also what is lost with the leader's place. Whether a copy of it has room is no cost,

@@ -22,7 +22,7 @@ extension Engine {
 
     /// The cluster at rest.
     package func look() async throws(Refusal) -> Look {
-        try await session.lookAtRest { user.tell(.settling($0)) }
+        try await session.lookAtRest(toAct: true) { user.tell(.settling($0)) }
     }
 
     /// Whether it is what was agreed to elsewhere: that plan is applied, or nothing (S8). A job that runs again

@@ -9,7 +9,7 @@ package struct PlanningSession: Sendable {
     /// Fresh ones, for a closer look and for a run.
     let readings: @Sendable (Topology) -> any ReadingSource
     private let key: ContentKey?
-    private let settling: Settling
+    private let settling = Settling()
 
     /// - Parameters:
     ///   - secrets: `nil` plans without them.
@@ -22,7 +22,6 @@ package struct PlanningSession: Sendable {
         observe: @escaping @Sendable (Set<ReadingNeed>) async -> Observed
     ) {
         self.desired = desired
-        settling = Settling(desired.rollout)
         self.secrets = secrets
         self.goal = goal
         self.options = options
@@ -82,11 +81,18 @@ package struct PlanningSession: Sendable {
     ///
     /// - Parameters:
     ///   - withExtensions: ask which ones are outdated, too.
+    ///   - toAct: its plan comes next, which may be quicker than an election.
     ///   - waiting: told what is waited for.
     package func lookAtRest(
-        withExtensions: Bool = false, waiting: @Sendable (String) -> Void
+        withExtensions: Bool = false, toAct: Bool = false, waiting: @Sendable (String) -> Void
     ) async throws(Refusal) -> Look {
-        let observed = await settling.look(time: time, waiting: waiting) { await see() }
+        let observed = await settling.look(time: time, waiting: waiting) {
+            await see()
+        } isUrgent: {
+            guard toAct, desired.rollout.recoveryTimes.startsLeader else { return false }
+            return (try? Look(desired, secrets, $0, for: goal, options: options, key: key))?
+                .onlyStartsLeader == true
+        }
         return try await lookCloser(at: observed, withExtensions: withExtensions)
     }
 

@@ -5,26 +5,23 @@ import Synchronization
 package final class Settling: Sendable {
     /// How long it waited, in all looks together.
     private let spent: Mutex<Duration>
-    private let rollout: Rollout
 
-    package init(_ rollout: Rollout = Rollout()) {
-        spent = Mutex(.zero)
-        self.rollout = rollout
-    }
+    package init() { spent = Mutex(.zero) }
 
     /// - Parameters:
     ///   - waiting: told what is waited for, each time that it changes.
     ///   - observe: one whole look.
+    ///   - isUrgent: whether something better than waiting can be done.
     package func look(
         time: any Timekeeper, waiting: @Sendable (String) -> Void,
-        observe: @Sendable () async -> Observed
+        observe: @Sendable () async -> Observed, isUrgent: (Observed) -> Bool = { _ in false }
     ) async -> Observed {
         var told: String?
         while true {
             let began = time.now
             let observed = await observe()
-            guard let motion = Transition.seen(in: observed, with: rollout), !Task.isCancelled,
-                spent.withLock({ $0 }) < Transition.patience(observed)
+            guard let motion = Transition.seen(in: observed), !Task.isCancelled,
+                spent.withLock({ $0 }) < Transition.patience(observed), !isUrgent(observed)
             else { return observed }
             if motion != told { waiting(motion) }
             told = motion

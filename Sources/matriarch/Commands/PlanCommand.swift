@@ -180,7 +180,7 @@ struct PlanCommand: AsyncParsableCommand {
                 let secrets = try await self.secrets(of: entry)
                 let name = entry.desired.name
                 let look = try await self.look(for: entry.desired, secrets, reviewed)
-                if let motion = Transition.seen(in: look.observed, with: entry.desired.rollout) {
+                if let motion = look.transition {
                     let words = "\(name): \(motion); apply would wait for that first"
                     Console.write(words.safeForTerminal + "\n", to: .errors)
                 }

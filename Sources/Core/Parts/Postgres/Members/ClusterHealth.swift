@@ -35,10 +35,10 @@ package struct ClusterHealth: Sendable {
     /// The leader as it is.
     var leading: Member? { leader.map { self[$0] } }
 
-    /// Nobody leads, and the leader's key in etcd is still that of a member whose container was stopped.
-    var isLeaderStopped: Bool {
-        let named = observed.views.values.compactMap(\.value).flatMap(\.leaders)
-        return leaders.isEmpty && !named.isEmpty && named.allSatisfy { self[$0].wasStopped }
+    /// Who still has the leader's key in etcd, although its container was stopped.
+    var stoppedLeader: MemberName? {
+        let named = Set(observed.views.values.compactMap(\.value).flatMap(\.leaders))
+        return leaders.isEmpty && named.count == 1 ? named.first { self[$0].wasStopped } : nil
     }
 
     package var isPaused: Bool {

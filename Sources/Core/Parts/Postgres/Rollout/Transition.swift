@@ -2,12 +2,10 @@
 /// middle of it asks for repairs that nobody needs a moment later, or for none at all.
 package enum Transition {
     /// In a line, for people; `nil` when the cluster is at rest, or when nobody could say so.
-    package static func seen(in observed: Observed, with rollout: Rollout = Rollout()) -> String? {
+    package static func seen(in observed: Observed) -> String? {
         let health = ClusterHealth(observed)
         // In a pause Patroni starts nothing, and elects nobody.
         guard !health.isPaused else { return nil }
-        // Started before its key runs out, it leads again, and with all of its rows.
-        if rollout.recoveryTimes.startsLeader, health.isLeaderStopped { return nil }
         if health.isFailsafeActive,
             health.leaders.isEmpty || Rules.etcdMembers(observed) != nil
         {
