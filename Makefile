@@ -5,6 +5,10 @@ SHELL       := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 
+# Tests read what programs say, whatever language their user has. LANGUAGE would win over LC_ALL.
+export LC_ALL := C.UTF-8
+unexport LANGUAGE
+
 PREFIX ?= /usr/local
 DESTDIR ?=
 SEEDS  ?= 10000
