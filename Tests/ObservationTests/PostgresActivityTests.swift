@@ -393,7 +393,7 @@ private struct Container: NodeReader {
         try writeProgram("#!/bin/sh\nshift 6\nexec \"$@\"\n", to: folder.appending(path: "docker"))
         try writeProgram("#!/bin/sh\necho '{}'\n", to: folder.appending(path: "psql"))
         let then = Int64(Date().timeIntervalSince1970) - 60
-        let time = try Running(["date", "-d", "@\(then)", "+%F %T"]).end().output.dropLast()
+        let time = try Running(["date", "-u", "-d", "@\(then)", "+%F %T"]).end().output.dropLast()
         try Data(
             #"\#(time).123 UTC,,,28,,6b,8,,,,0,FATAL,08006,"could not connect to postgres-2"\#n"#
                 .utf8
