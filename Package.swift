@@ -85,6 +85,7 @@ let package = Package(
                 .embedInCode("Parts/Postgres/Settings/parameters.txt"),
                 .embedInCode("Parts/Postgres/Rollout/restored_data.sh"),
                 .embedInCode("Parts/Postgres/Rollout/set_aside.sh"),
+                .embedInCode("Parts/Servers/server_setup.sh"),
             ]),
         tests(of: "Cluster", ["Core"]),
         tests(of: "Import", ["Core", "TestCluster"]),

@@ -114,6 +114,17 @@ package actor SSHNodes: NodeShell {
             case .plain(let text): Array(text.utf8)
             case .sensitive(let secret): Array(secret.reveal().utf8)
             }
+        if script.needsNewConnection {
+            let connection = try await newConnection(to: name)
+            do {
+                let answer = try await body(connection, command, input)
+                await connection.close()
+                return answer
+            } catch {
+                await connection.close()
+                throw failure(error, script, on: name)
+            }
+        }
         // A connection that was lost while idle shows it only when used.
         for isLast in [false, true] {
             let connection = try await connection(to: name)
@@ -160,6 +171,18 @@ package actor SSHNodes: NodeShell {
         do {
             let route = try user.route(to: node)
             return try await connection(along: route, usesSudo: node.ssh.sudo)
+        } catch {
+            throw .unreachable(error.text)
+        }
+    }
+
+    /// Beside the one that is kept. Whoever asks for it closes it.
+    private func newConnection(to name: NodeName) async throws(NoAnswer) -> SSHConnection {
+        guard let node = nodes[name] else {
+            throw .unreachable("\(name): the manifest has no such node")
+        }
+        do {
+            return try await dial(try user.route(to: node))
         } catch {
             throw .unreachable(error.text)
         }

@@ -58,7 +58,9 @@ package struct SecretResolver: Sendable {
             case .environment(let variable): found = read(variable: variable)
             case .file(let path):
                 let file = SecretFile.read(path, in: folder, limit: Self.mostBytes)
-                if let warning = file.warning { warnings.append("secret \(name): \(warning)") }
+                if let warning = file.warning, !Self.isCertificate(file) {
+                    warnings.append("secret \(name): \(warning)")
+                }
                 found = file.content
             case .command(let arguments): found = outputs[arguments] ?? .failure(.notRun)
             }
@@ -76,6 +78,12 @@ package struct SecretResolver: Sendable {
         }
         guard problems.isEmpty else { throw SecretsFailure(problems: problems) }
         return ResolvedSecrets(secrets: Secrets(values), warnings: warnings)
+    }
+
+    /// Everybody may read one.
+    private static func isCertificate(_ file: SecretFile) -> Bool {
+        let text = String(decoding: (try? file.content.get()) ?? [], as: UTF8.self)
+        return text.contains("-----BEGIN CERTIFICATE-----") && !text.contains("PRIVATE KEY")
     }
 
     /// As env files have them. Of base64 only its end is a `=`.

@@ -3,7 +3,7 @@ import LibCurl
 
 /// Requests to what runs on the nodes, each through its node's SSH connection.
 ///
-/// Patroni, etcd and the components speak plain HTTP: on a network, whoever sits on the way could say who
+/// Patroni, etcd and the components may speak plain HTTP: on a network, whoever sits on the way could say who
 /// leads (S14).
 package final class WebRequests: WebClient {
     private let client: HTTPClient
@@ -49,6 +49,12 @@ package final class WebRequests: WebClient {
         _ request: HTTPRequest, at address: WebAddress
     ) async throws(NoAnswer) -> WebAnswer {
         var request = request
+        if let identity = address.identity {
+            // Every certificate has this name, and none a container's address.
+            request.url = Endpoint("localhost", address.port, scheme: "https").url + address.path
+            request.tls = HTTPIdentity(
+                authorities: identity.authorities, client: identity.client?.reveal())
+        }
         do throws(NoAnswer) {
             request.unixSocket = try await tunnels.tunnel(
                 to: address.host, port: address.port, on: address.node)

@@ -3,3 +3,6 @@
 #include <openssl/sha.h>
 #include <openssl/rand.h>
 #include <openssl/x509.h>
+#include <openssl/err.h>
+#include <openssl/pem.h>
+#include <openssl/x509v3.h>

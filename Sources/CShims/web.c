@@ -21,6 +21,11 @@ CURLcode matriarch_curl_set_body(CURL *easy, const void *bytes, size_t count) {
     return code ? code : curl_easy_setopt(easy, CURLOPT_COPYPOSTFIELDS, bytes);
 }
 
+CURLcode matriarch_curl_set_blob(CURL *easy, CURLoption option, const char *bytes, size_t count) {
+    struct curl_blob blob = {(void *)bytes, count, CURL_BLOB_COPY};
+    return curl_easy_setopt(easy, option, &blob);
+}
+
 CURLcode matriarch_curl_set_sinks(CURL *easy, matriarch_curl_sink body, matriarch_curl_sink header,
                                   void *context) {
     CURLcode code = curl_easy_setopt(easy, CURLOPT_WRITEFUNCTION, body);

@@ -1,4 +1,4 @@
-/// A request over plain HTTP/1.1. Redirects are not followed, proxies are never used.
+/// A request over HTTP/1.1. Redirects are not followed, proxies are never used.
 package struct HTTPRequest: Hashable, Sendable {
     /// `GET`, `POST`, …
     package var method = "GET"
@@ -10,6 +10,8 @@ package struct HTTPRequest: Hashable, Sendable {
     package var unixSocket: String?
     /// Sent as HTTP Basic.
     package var login: HTTPLogin?
+    /// For `https://`.
+    package var tls: HTTPIdentity?
     /// For everything, name resolution included.
     package var limit: Duration
     /// It changes nothing. curl repeats a request by itself when a kept connection turns out to be
@@ -38,6 +40,20 @@ package struct HTTPLogin: Hashable, Sendable, CustomStringConvertible, CustomRef
     package init(user: String, password: String) {
         self.user = user
         self.password = password
+    }
+    package var description: String { "(sensitive)" }
+    package var customMirror: Mirror { Mirror(self, children: [:]) }
+}
+
+/// What is trusted and shown over TLS, in PEM, which is never printed. This machine's own authorities don't count.
+package struct HTTPIdentity: Hashable, Sendable, CustomStringConvertible, CustomReflectable {
+    /// `nil`: whoever answers is taken.
+    let authorities: String?
+    /// A certificate with its key.
+    let client: String?
+    package init(authorities: String?, client: String?) {
+        self.authorities = authorities
+        self.client = client
     }
     package var description: String { "(sensitive)" }
     package var customMirror: Mirror { Mirror(self, children: [:]) }

@@ -50,6 +50,7 @@ import Glibc
             try set(CURLOPT_USERNAME, login.user)
             try set(CURLOPT_PASSWORD, login.password)
         }
+        if let identity = request.tls { try secure(by: identity) }
         if !request.isRepeatable { try set(CURLOPT_FRESH_CONNECT, 1) }
         if let body = request.body {
             try send(body, headers: ["Content-Type: application/json"])
@@ -70,6 +71,27 @@ import Glibc
         }
         let context = unsafe Unmanaged.passUnretained(self).toOpaque()
         try check(unsafe matriarch_curl_set_sinks(easy, sink, headerSink, context))
+    }
+
+    private func secure(by identity: HTTPIdentity) throws(HTTPFailure) {
+        func set(_ option: CURLoption, pem text: String) throws(HTTPFailure) {
+            let code = unsafe matriarch_curl_set_blob(easy, option, text, text.utf8.count)
+            guard code != CURLE_OK else { return }
+            throw HTTPFailure(
+                wasSent: false, text: "TLS needs libcurl 7.77 or later, built with OpenSSL")
+        }
+        // Behind one name and port there is another server for each socket.
+        try self.set(CURLOPT_SSL_SESSIONID_CACHE, 0)
+        for option in [CURLOPT_CAINFO, CURLOPT_CAPATH] {
+            unsafe _ = matriarch_curl_set_text(easy, option, nil)
+        }
+        if let authorities = identity.authorities {
+            try set(CURLOPT_CAINFO_BLOB, pem: authorities)
+        } else {
+            try self.set(CURLOPT_SSL_VERIFYPEER, 0)
+        }
+        guard let client = identity.client else { return }
+        for option in [CURLOPT_SSLCERT_BLOB, CURLOPT_SSLKEY_BLOB] { try set(option, pem: client) }
     }
 
     private func send(_ body: [UInt8], headers lines: [String]) throws(HTTPFailure) {
@@ -162,6 +184,7 @@ import Glibc
         case CURLE_GOT_NOTHING, CURLE_SEND_ERROR, CURLE_RECV_ERROR, CURLE_PARTIAL_FILE:
             // A tunnel takes the request before it knows whether anybody listens at its end.
             return "nothing listens there, or the connection was closed"
+        case CURLE_SSL_CONNECT_ERROR: return "nothing listens there, or not by TLS"
         case CURLE_UNSUPPORTED_PROTOCOL, CURLE_WEIRD_SERVER_REPLY, CURLE_BAD_CONTENT_ENCODING:
             return "the answer is not HTTP"
         case CURLE_WRITE_ERROR where isTooLarge && headerCount <= HTTPLimits.header:

@@ -71,14 +71,16 @@ struct Matriarch: AsyncParsableCommand {
             """,
         version: Version.text,
         subcommands: [
-            InitCommand.self, ImportCommand.self, ValidateCommand.self, PlanCommand.self,
+            InitCommand.self, PrepareCommand.self, ImportCommand.self, ValidateCommand.self,
+            PlanCommand.self,
             ShowCommand.self, ApplyCommand.self,
             StatusCommand.self, VerifyCommand.self, LogsCommand.self, HistoryCommand.self,
             PsqlCommand.self, RunCommand.self,
             SwitchoverCommand.self, RestartCommand.self, RebuildCommand.self, PauseCommand.self,
             ResumeCommand.self, MaintainCommand.self, StopCommand.self, StartCommand.self,
             RecoverCommand.self, BackupCommand.self, RestoreCommand.self,
-            UnlockCommand.self, ReportCommand.self, ObserveCommand.self, RenderCommand.self,
+            AuthorityCommand.self, UnlockCommand.self, ReportCommand.self, ObserveCommand.self,
+            RenderCommand.self,
             SchemaCommand.self, CompletionsCommand.self, VersionCommand.self,
         ])
 

@@ -52,7 +52,7 @@ struct ArchitectureTests {
         ]
         let files = try sources(of: "Sources")
         let list = files.lazy.compactMap {
-            $0.text.firstMatch(of: #/let known: \[any DeclaredPart\.Type\] = \[(.+)\]/#)
+            $0.text.firstMatch(of: #/let known: \[any DeclaredPart\.Type\] = \[\s*(.+?),?\s*\]/#)
         }
         let names = try #require(list.first).1.split(separator: ", ").map { $0.dropLast(5) }
         let named = try Regex("\\b(\(names.joined(separator: "|")))(\\(|\\.\\w)")

@@ -83,7 +83,7 @@ struct FileModeTests {
 
         let about = FileSpec(
             path: Backups.enclosure, content: ResolvedText("# about\n"), mode: 0o600,
-            encloses: "backups")
+            encloses: ["backups"])
         for files in [[about], [keys], [about, keys]] {
             try write(files)
             #expect(try readers() == [])
@@ -111,7 +111,7 @@ struct FileModeTests {
             if isShared { try scratch.write("rows", to: "project/backups/crm.dump") }
             try scratch.program("mv", "/usr/bin/mv \"$@\" || exit\n[ -e backups ] || mkdir backups")
             let about = FileSpec(
-                path: Backups.enclosure, content: own, mode: 0o600, encloses: "backups")
+                path: Backups.enclosure, content: own, mode: 0o600, encloses: ["backups"])
             let write = try Command.writeFiles(
                 [about, FileSpec(path: "backups/restore", content: own)],
                 in: Project(name: "crm", directory: scratch.path + "/project"))

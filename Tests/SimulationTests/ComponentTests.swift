@@ -29,7 +29,7 @@ struct Greeter: Component {
             Page("/") { .string(FileSpec.meaning(of: String(decoding: $0.body, as: UTF8.self))) })
     }
 
-    func add(to container: inout ContainerSpec) {
+    func add(to container: inout ContainerSpec, in _: Topology) {
         guard container.service == Self.service else { return }
         container.mounts = [
             VolumeMount(source: .path("greeter"), target: "/etc/greeter", isReadOnly: true)

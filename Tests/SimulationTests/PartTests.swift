@@ -21,7 +21,7 @@ struct Rules: DeclaredPart {
     }
 
     /// They mark every container of Postgres, and tell it the password of who decides.
-    func add(to container: inout ContainerSpec) {
+    func add(to container: inout ContainerSpec, in _: Topology) {
         if case .postgres = container.role { container.labels["rules"] = "v1" }
     }
     func variables(for container: ContainerSpec) -> [String: Template] {

@@ -12,6 +12,9 @@ CURLcode matriarch_curl_get_long(CURL *easy, CURLINFO info, long *value);
 /// A copy of `bytes` becomes the request's body.
 CURLcode matriarch_curl_set_body(CURL *easy, const void *bytes, size_t count);
 
+/// An option that takes a copy of `bytes` in place of a file.
+CURLcode matriarch_curl_set_blob(CURL *easy, CURLoption option, const char *bytes, size_t count);
+
 /// Where the answer goes: both are called with `context`, and end the transfer by returning
 /// something else than size * count.
 typedef size_t (*matriarch_curl_sink)(char *bytes, size_t size, size_t count, void *context);

@@ -3,16 +3,15 @@ package struct Endpoint: Hashable, Comparable, Sendable {
     package var host: String
     package var port: UInt16
     /// What it speaks there, where that is HTTP.
-    package var scheme = "http"
+    package var scheme: String
 
-    package init(_ host: String, _ port: UInt16) { (self.host, self.port) = (host, port) }
+    package init(_ host: String, _ port: UInt16, scheme: String = "http") {
+        (self.host, self.port, self.scheme) = (host, port, scheme)
+    }
 
     package static func < (left: Self, right: Self) -> Bool {
         (left.host, left.port) < (right.host, right.port)
     }
-
-    /// Of a program in the same container.
-    static func local(_ port: UInt16) -> Self { Self("127.0.0.1", port) }
 
     /// `10.0.0.1:2379`, an IPv6 address in brackets.
     package var authority: String { "\(host.bracketed):\(port)" }

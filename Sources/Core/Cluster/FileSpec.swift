@@ -8,9 +8,9 @@ package struct FileSpec: Hashable, Sendable {
     package var comparison: Comparison = .lines
     /// `user:group`, in numbers, where its reader is another than whoever writes it.
     package var owner: String?
-    /// A folder that containers mount, and that moves into this file's own: other users of the server can't enter
-    /// there. A link stays in its place.
-    package var encloses: String?
+    /// Folders that containers mount, and that move into this file's own: other users of the server can't enter
+    /// there. A link stays in the place of each.
+    package var encloses: [String] = []
     /// Who reads it while they run. Without any it is written, and read at the next start.
     package var readers: [FileReader] = []
     /// The only node that has it; `nil`: all of its part's.

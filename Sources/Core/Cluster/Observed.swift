@@ -25,6 +25,8 @@ package struct Observed: Equatable, Sendable, Codable {
     /// What each server notes of applies: who holds its lock, then the newest lines of its history; in no saved
     /// observation.
     package var applies: [NodeName: String]?
+    /// Asked for `prepare` alone; in no saved observation.
+    package var setup: [NodeName: Reading<ServerSetup.Answer>]?
     /// Of the digests in a saved observation.
     package var key: String?
 
@@ -81,6 +83,8 @@ package struct ObservedNode: Equatable, Sendable, Codable {
     package var strangeScope: String?
     /// It is in maintenance since then, by its clock; `nil`: in none.
     package var restsSince: Int64?
+    /// `nil`: it has none of ours.
+    package var certificates: HeldCertificates?
     package func container(_ service: ServiceName) -> ObservedContainer? {
         containers.first { $0.service == service }
     }

@@ -16,6 +16,7 @@ package struct Topology: Hashable, Sendable {
     package var withLogging: Set<NodeName> = []
     /// Nodes whose docker can ask a container that starts more often than one that runs.
     package var withStartInterval: Set<NodeName> = []
+    var encryption = Encryption()
     /// Members that clients find elsewhere than declared at a moment of a plan, those that leave too.
     var elsewhere: [ListedMember] = []
     /// The volume, or the path on the node, with the data of an etcd or Postgres member.

@@ -21,6 +21,8 @@ package struct Concern: Hashable, Sendable {
         /// A container, or what it says of itself.
         case part
         case disk, archive, backup, slot, transaction, prepared, certificate, clock
+        /// Its rules are not in force.
+        case firewall
         /// A server that rests.
         case maintenance
         /// A member that the manifest does not have.

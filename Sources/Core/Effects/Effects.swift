@@ -96,14 +96,26 @@ package struct WebAddress: Hashable, Sendable {
     package var port: UInt16
     /// With its leading slash; empty where only the place is meant.
     package var path = ""
+    /// `nil`: it speaks plain HTTP.
+    package var identity: WebIdentity?
 
-    package var url: String { Endpoint(host, port).url + path }
+    package var url: String {
+        Endpoint(host, port, scheme: identity == nil ? "http" : "https").url + path
+    }
 
     /// etcd's JSON gateway takes its reads as `POST` only, of an empty object: a member tells its own view
     /// then, which it has without a quorum too. A reader has no way to post anything else (S12).
     package var isReadByPost: Bool {
         [Pages.etcdMembers.path, Pages.etcdStatus.path].contains(path)
     }
+}
+
+/// What a request over TLS trusts and shows, in PEM: its server's own.
+package struct WebIdentity: Hashable, Sendable {
+    /// `nil`: the server's files could not be read. SSH alone vouches for who answers at its port then.
+    package var authorities: String?
+    /// A certificate with its key.
+    package var client: Secret?
 }
 
 extension WebAddress: CustomStringConvertible {

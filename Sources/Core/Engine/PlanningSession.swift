@@ -66,7 +66,7 @@ package struct PlanningSession: Sendable {
     /// One look, or two where that tells whether a member replays its log.
     /// - Parameter questions: what else is wanted, besides what each member's Postgres says of itself.
     package func see(_ questions: Set<ReadingNeed> = []) async -> Observed {
-        let questions = questions.union([.vitals])
+        let questions = questions.union([.vitals]).union(goal.needs)
         var first = await observe(questions)
         // Each look waits some seconds for the store of the backups.
         for _ in 0..<2 where first.backups?.isBeingAsked == true {
@@ -100,7 +100,7 @@ package struct PlanningSession: Sendable {
     /// preferred leader may have passed by it.
     var afterwards: PlanningSession {
         var session = self
-        session.options.accepted.remove(.repeated)
+        session.options.accepted.subtract([.repeated, .authority])
         session.options.keepsLeader = true
         return session
     }

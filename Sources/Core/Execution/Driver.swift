@@ -144,6 +144,7 @@ extension Observed {
             case .etcd: etcd = fresh.etcd
             case .history, .terms: history = fresh.history
             case .applies: applies = fresh.applies
+            case .setup: setup = fresh.setup
             case .component(let address):
                 var nodes = components[address.service] ?? [:]
                 nodes[address.node] = fresh.components[address.service]?[address.node]

@@ -220,9 +220,11 @@ package struct ManifestDraft {
         let first: [SecretName] = [
             known.postgres.superuserSecret, known.postgres.replicationSecret,
         ]
-        return (first + secrets.values.keys.sorted().filter { !first.contains($0) }).map {
-            .init($0.rawValue, line: [.init("env", $0.variable)])
-        }
+        return
+            (first + secrets.values.keys.sorted().filter { !first.contains($0) } + unknownSecrets)
+            .map {
+                .init($0.rawValue, line: [.init("env", $0.variable)])
+            }
     }
 
     /// What members would lack once they are made anew. Other containers with such things stay as they are.

@@ -67,10 +67,9 @@ private struct NewDraft {
         let neighbours = seen.neighbours ?? []
         taken.formUnion(facts.ports)
         taken.formUnion(neighbours.flatMap(\.ports).map(\.host))
-        guard seen.dockerVersion != nil, seen.composeVersion != nil else {
+        if seen.dockerVersion == nil || seen.composeVersion == nil {
             let lack = seen.dockerVersion == nil ? "docker" : "docker compose"
-            problems.append("\(node.address) has no \(lack). Install it there first")
-            return
+            notes.append("\(node.address) has no \(lack). To install it: matriarch prepare")
         }
         let patroni = neighbours.filter(\.isPatroni).map(\.name)
         if !patroni.isEmpty || seen.strangeScope != nil {

@@ -20,7 +20,8 @@ struct Builder {
         for part in components.all { part.add(to: &postgres) }
         return Desired(
             name: ClusterName(name), project: project,
-            nodes: root["nodes"].entries.map { node($0.key, $0.view) }, secrets: secrets(),
+            nodes: root["nodes"].entries.map { node($0.key, $0.view) },
+            secrets: secrets(of: components),
             etcd: etcd(root["etcd"]), postgres: postgres, components: components,
             services: supabase() + services(), rollout: rollout(root["rollout"]))
     }
@@ -37,7 +38,7 @@ struct Builder {
                 connectTimeout: ssh["connectTimeout"].duration ?? SSHSettings().connectTimeout))
     }
 
-    private func secrets() -> [SecretName: SecretSource] {
+    private func secrets(of components: Components) -> [SecretName: SecretSource] {
         var sources: [SecretName: SecretSource] = [:]
         for (name, view) in root["secrets"].entries {
             let source: SecretSource =
@@ -49,6 +50,9 @@ struct Builder {
                     .command(view["command"].texts)
                 }
             sources[SecretName(name)] = source
+        }
+        for (name, path) in components.all.flatMap({ $0.publicFiles }) {
+            sources[name] = .file(path)
         }
         return sources
     }

@@ -5,6 +5,15 @@ extension Observer {
         WebAddress(node: node, host: desired.host(of: node), port: port)
     }
 
+    /// The same, where no container tells what is spoken there.
+    func place(
+        _ node: NodeName, _ port: UInt16, among nodes: [NodeName: Reading<ObservedNode>]
+    ) -> WebAddress {
+        var place = place(node, port)
+        if desired.tls != nil { place.identity = nodes[node]?.value?.webIdentity ?? WebIdentity() }
+        return place
+    }
+
     /// Patroni members of the project, where the manifest lets the server hold them.
     func members(on node: NodeName, _ shown: ObservedNode) -> [ObservedContainer] {
         guard desired.mayHoldMembers(node) else { return [] }
@@ -34,9 +43,12 @@ extension Observer {
         _ name: MemberName, apiURL: String, nodes: [NodeName: Reading<ObservedNode>],
         witness: NodeName
     ) -> WebAddress? {
-        guard let place = patroni(apiURL: apiURL, nodes: nodes, witness: witness),
+        guard var place = patroni(apiURL: apiURL, nodes: nodes, witness: witness),
             desired.mayHoldMembers(place.node)
         else { return nil }
+        if apiURL.hasPrefix("https:") {
+            place.identity = self.place(place.node, place.port, among: nodes).identity
+        }
         let homes = nodes.filter { $0.value.value?.container(name.service) != nil }.keys
         return homes.allSatisfy { $0 == place.node } ? place : nil
     }

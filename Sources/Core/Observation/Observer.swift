@@ -72,6 +72,11 @@ package struct Observer: ReadingSource {
             await findLostEtcd(on: probed, &result.nodes)
         }
         let servers = result.nodes
+        for case .setup(let setup) in parts {
+            result.setup = await nodes.ask(servers.filter { $1.value != nil }.keys) {
+                setup.question(on: $0)
+            }
+        }
         let answers = said
         async let told = askComponents(parts, on: servers, answers)
         await askPostgres(parts, &result, said)

@@ -71,9 +71,9 @@ struct WebQuestions {
         var components: [ContainerAddress: Asked] = [:]
 
         func subject(_ container: ObservedContainer, _ node: NodeName, port: UInt16) -> Subject {
-            Subject(
-                container, on: node, at: observer.place(of: container, on: node, port: port),
-                isFresh: fresh.contains(node))
+            var place = observer.place(of: container, on: node, port: port)
+            place?.identity = nodes[node]?.value?.webIdentity(for: container)
+            return Subject(container, on: node, at: place, isFresh: fresh.contains(node))
         }
 
         // S14: which of two servers that have a name speaks for it, neither can decide.
@@ -103,7 +103,7 @@ struct WebQuestions {
             }
         }
         for (name, member) in observer.placed where members[name] == nil {
-            let place = observer.place(member.node, member.ports.patroni)
+            let place = observer.place(member.node, member.ports.patroni, among: nodes)
             members[name] = nodes[member.node]?.value == nil ? .ask(place) : .perhaps(place)
         }
         for member in observer.desired.etcd.members where etcd[member.name] == nil {
@@ -111,7 +111,7 @@ struct WebQuestions {
             etcd[member.name] =
                 observer.desired.isSingleNode
                 ? .silent(nodes[member.node]?.reason ?? "\(member.node) was not looked at")
-                : .ask(observer.place(member.node, member.clientPort))
+                : .ask(observer.place(member.node, member.clientPort, among: nodes))
         }
         for part in observer.desired.components.all {
             guard case .web(let port, let page)? = part.question else { continue }
@@ -122,7 +122,7 @@ struct WebQuestions {
                     guard let container = seen.container(address.service) else { continue }
                     whom = subject(container, node, port: port)
                 } else {
-                    whom = .ask(observer.place(node, port))
+                    whom = .ask(observer.place(node, port, among: nodes))
                 }
                 components[address] = Asked(page: page, subject: whom)
             }
@@ -187,6 +187,8 @@ struct WebQuestions {
     /// What is worth asking before the nodes have answered: Patroni may be at the first port of every node.
     var likelyQuestions: [WebQuestion] {
         let desired = observer.desired
+        // The servers have what it takes to ask over TLS.
+        guard desired.tls == nil else { return [] }
         let first = desired.memberNodes.map {
             observer.place($0, desired.postgres.firstPorts.patroni)
         }

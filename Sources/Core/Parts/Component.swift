@@ -14,15 +14,19 @@ package protocol DeclaredPart: Part {
     static var paths: [String] { get }
 
     init(_ view: View)
+    /// Files beside the manifest that it reads, by their names among its `secretNames`. Everybody may read them.
+    var publicFiles: [SecretName: String] { get }
     func nodes(in desired: Desired) -> [NodeName]
     /// What it adds to a container, its own or any other: mounts, a health check, labels.
-    func add(to container: inout ContainerSpec)
+    func add(to container: inout ContainerSpec, in topology: Topology)
     /// Variables that it adds, also with secrets. What the manifest names itself stays as it is there.
     func variables(for container: ContainerSpec) -> [String: Template]
     /// What it asks of Postgres. The manifest's own settings win.
     func add(to postgres: inout Postgres)
     /// - Parameter secrets: `nil` for a plan without them: a file that has one is withheld.
     func files(_ topology: Topology, _ secrets: Secrets?) -> [FileSpec]
+    /// Whether one of its `paths` stays that is not among its `files`: steps of its own write it.
+    func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool
     /// SQL that makes what it needs in the manifest's database, where that is missing. It has no secrets, runs
     /// as superuser on the leader, and runs again once it changes.
     func statements(_ topology: Topology) -> String
@@ -42,13 +46,17 @@ package protocol DeclaredPart: Part {
     func trouble(_ answer: JSONValue, on node: NodeName) -> String?
     /// Steps besides those for its containers and its files. Also asked where it is not declared, for what
     /// is left of it.
-    static func plan(_ draft: Draft)
+    static func plan(_ draft: Draft, at moment: PlanMoment)
     /// What a recovery ends with, once the steps `after` have brought the data of `leader` back.
     static func completeRecovery(_ draft: Draft, of leader: PlacedMember, after: [StepID])
     /// What somebody has to see to, besides its containers and its `trouble`.
     func tell(_ concerns: Concerns)
     /// What it promises to whoever relies on it, by what was seen.
     func promises(_ look: Look) -> [Promise]
+    /// Promises that `verify` has to try on a server, by their names.
+    func trials(_ look: Look) -> [String: Question<Promise>]
+    /// Its line in `status`, where it has no container.
+    func fact(_ look: Look) -> String?
     /// Its block of the manifest, from what runs on servers; the draft is told what that leaves out.
     static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field?
 }
@@ -57,8 +65,10 @@ extension DeclaredPart {
     package static var paths: [String] { [] }
     package func containers(of _: [PlacedMember], in _: Desired) -> [DeclaredContainer] { [] }
     package var secretNames: Set<SecretName> { [] }
+    package var publicFiles: [SecretName: String] { [:] }
+    package func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool { false }
     package func nodes(in desired: Desired) -> [NodeName] { desired.nodes.map(\.name) }
-    package func add(to container: inout ContainerSpec) {}
+    package func add(to container: inout ContainerSpec, in topology: Topology) {}
     package func variables(for container: ContainerSpec) -> [String: Template] { [:] }
     package func add(to postgres: inout Postgres) {}
     package func files(_ topology: Topology, _ secrets: Secrets?) -> [FileSpec] { [] }
@@ -72,18 +82,30 @@ extension DeclaredPart {
         _ answer: JSONValue, on node: NodeName, _ topology: Topology
     ) -> String? { nil }
     package func trouble(_ answer: JSONValue, on node: NodeName) -> String? { nil }
-    package static func plan(_ draft: Draft) {}
+    package static func plan(_ draft: Draft, at moment: PlanMoment) {}
     package static func completeRecovery(
         _ draft: Draft, of leader: PlacedMember, after: [StepID]
     ) {}
     package func tell(_ concerns: Concerns) {}
     package func promises(_ look: Look) -> [Promise] { [] }
+    package func trials(_ look: Look) -> [String: Question<Promise>] { [:] }
+    package func fact(_ look: Look) -> String? { nil }
     package static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field? { nil }
 
     var service: ServiceName { Self.service }
     func addresses(in desired: Desired) -> [ContainerAddress] {
         nodes(in: desired).map { ContainerAddress(service, on: $0) }
     }
+}
+
+/// When a part adds its steps to a plan.
+package enum PlanMoment: Sendable {
+    /// The servers have their files and images.
+    case beforeContainers
+    /// etcd and Postgres are as declared. Components and services come next.
+    case afterMembers
+    /// What left the manifest is gone, too.
+    case last
 }
 
 /// A container of one kind on each of its nodes.
@@ -209,97 +231,5 @@ package struct MemberQuestion: Sendable {
     /// - Parameter container: as a word of the shell.
     private func line(for container: String) -> String {
         "docker exec -u \(user) \(container) \(command)"
-    }
-}
-
-/// The parts with keys of their own that a cluster has, in the order of their kinds.
-package struct Components: Hashable, Sendable {
-    /// All there are: one line registers one.
-    package static let known: [any DeclaredPart.Type] = [HAProxy.self, Pooler.self, Backups.self]
-
-    /// Those that a manifest may declare; a test adds its own.
-    private(set) var kinds: [any DeclaredPart.Type]
-    private(set) var all: [any DeclaredPart] = [] {
-        didSet { withContainers = all.compactMap { $0 as? any Component } }
-    }
-    private(set) var withContainers: [any Component] = []
-
-    package init(kinds: [any DeclaredPart.Type] = Self.known) { self.kinds = kinds }
-
-    package init(_ components: any DeclaredPart...) {
-        self.init()
-        for component in components { add(component) }
-    }
-
-    package subscript<Kind: DeclaredPart>(kind: Kind.Type) -> Kind? {
-        get { all.lazy.compactMap { $0 as? Kind }.first }
-        set {
-            all.removeAll { $0 is Kind }
-            if let newValue { add(newValue) }
-        }
-    }
-
-    mutating func add(_ part: any DeclaredPart) {
-        all.append(part)
-        let order = kinds.map { $0.service }
-        all.sort { left, right in
-            (order.firstIndex(of: left.service) ?? 0) < (order.firstIndex(of: right.service) ?? 0)
-        }
-    }
-
-    /// The component that it is a container of, declared or not.
-    func kind(of container: ObservedContainer) -> (any Component.Type)? {
-        let kind = kinds.first { $0.service == container.service } as? any Component.Type
-        return kind?.program == nil || kind?.program == container.command ? kind : nil
-    }
-    /// Those whose names no service may have. A new part takes none away from the manifests that do without it.
-    var namesTaken: [any DeclaredPart.Type] {
-        kinds.filter { kind in
-            declared(kind.service) != nil
-                || (kind as? any Component.Type).map { $0.program == nil } == true
-        }
-    }
-    func declared(_ service: ServiceName) -> (any DeclaredPart)? {
-        all.first { $0.service == service }
-    }
-    /// Every file that any of them ever writes.
-    var paths: [String] { kinds.flatMap { $0.paths } }
-
-    /// Members of Postgres as files on the servers list them, of every node that has such a file: the
-    /// one record of a member that outlives its key in etcd when its server cannot be reached, and that
-    /// its server cannot change elsewhere.
-    func listedMembers(_ observed: Observed) -> [NodeName: Set<ListedMember>] {
-        let components = kinds.compactMap { $0 as? any Component.Type }
-        return observed.nodes.compactMapValues { reading in
-            guard let files = reading.value?.files else { return nil }
-            let members = components.reduce(into: Set<ListedMember>()) {
-                $0.formUnion($1.members(listedIn: files))
-            }
-            return members.isEmpty ? nil : members
-        }
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        left.all.map { AnyHashable($0) } == right.all.map { AnyHashable($0) }
-    }
-    package func hash(into hasher: inout Hasher) {
-        for part in all { hasher.combine(AnyHashable(part)) }
-    }
-}
-
-/// A member of Postgres with the place where others reach it.
-package struct ListedMember: Hashable, Sendable {
-    var name: MemberName
-    var host: String
-    var ports: MemberPorts
-    /// `host:port` of Postgres, an IPv6 address in brackets.
-    var endpoint: String { Endpoint(host, ports.postgres).authority }
-}
-
-extension ListedMember {
-    init(_ name: MemberName, _ address: AdvertisedAddress) {
-        self.init(
-            name: name, host: address.host,
-            ports: MemberPorts(postgres: address.postgres, patroni: address.patroni))
     }
 }

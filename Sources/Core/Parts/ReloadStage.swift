@@ -96,7 +96,12 @@ struct ReloadStage: Stage {
             Self.name(address, count).rawValue,
             .container(.reload(elsewhere: elsewhere), address, .component),
             because: [cause] + changes.map { .topology($0) }
-                + elsewhere.map { .topology("\($0.name) is still at \($0.endpoint)") },
+                + elsewhere.map { member in
+                    let isPlain = situation.topology.encryption.plainMembers.contains(member.name)
+                    return .topology(
+                        "\(member.name) is still "
+                            + (isPlain ? "without TLS" : "at \(member.endpoint)"))
+                },
             after: after, done: part.done(at: address, elsewhere), limit: limit,
             contents: situation.contents(of: files))
     }

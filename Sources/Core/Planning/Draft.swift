@@ -22,6 +22,8 @@ package final class Draft {
     var notes: [Note] = []
     /// What every step that disturbs something comes after: files, and images on all nodes.
     var prepared: [StepID] = []
+    /// What is known of the members counts for nothing before these: the plan ends with them.
+    var isOnlyPrepared = false
     var etcd: [StepID] = []
     /// The patch of Patroni's configuration.
     var configured: [StepID] = []

@@ -26,6 +26,13 @@ package enum Goal: Hashable, Sendable {
     case recovered(MemberName, as: ChosenData? = nil, keepingAside: Set<MemberName>)
     /// The cluster has the data of a moment.
     case restored(Restore)
+    /// Every server has what a cluster needs there.
+    case prepared(ServerSetup)
+
+    /// What has to be asked for it, besides what every look brings.
+    var needs: Set<ReadingNeed> {
+        if case .prepared(let setup) = self { [.setup(setup)] } else { [] }
+    }
 
     /// What whoever asks for it accepts by that.
     package var accepts: Set<Hazard> {
@@ -33,7 +40,7 @@ package enum Goal: Hashable, Sendable {
         case .stopped, .recovered, .restored: [.outage]
         case .manifest, .leader, .successor, .restarted, .rebuilt, .paused, .inMaintenance,
             .working,
-            .etcdFounded:
+            .etcdFounded, .prepared:
             []
         }
     }

@@ -158,6 +158,8 @@ package enum Hazard: String, Hashable, Sendable, CaseIterable, Comparable {
     case passwords
     /// Sessions are ended whose transactions keep clients from being held.
     case endSessions = "end-sessions"
+    /// Another authority signs the certificates, or a former one counts no more.
+    case authority
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 

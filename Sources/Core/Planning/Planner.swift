@@ -30,6 +30,8 @@ package enum Planner {
         let exposures = Exposures.find(placement.topology, observed)
         let isClosing = options.accepted.contains(.closePorts)
         placement.topology.remember(observed, exposures: isClosing ? [:] : exposures)
+        try placement.topology.learnAuthority(
+            from: secrets, observed, mayEndFormer: options.accepted.contains(.authority))
         let blueprint = try Blueprint(topology: placement.topology, secrets: secrets)
         let situation = Situation(
             placement: placement, blueprint: blueprint, observed: observed,
@@ -69,11 +71,16 @@ package enum Planner {
 
     /// Each group builds on the steps of those before it.
     private static func reachManifest(_ draft: Draft) {
+        func planParts(at moment: PlanMoment) {
+            for kind in draft.situation.desired.components.kinds { kind.plan(draft, at: moment) }
+        }
         // The servers: whatever disturbs something comes after their files and images.
         NetworkStage(draft).plan()
         draft.refuseForeignVolumes()
         draft.refuseMissingDisks()
         NodeStage(draft).plan()
+        planParts(at: .beforeContainers)
+        guard !draft.isOnlyPrepared else { return }
         // etcd, without which no member may be touched.
         EtcdStage(draft).plan()
         // The members of Postgres.
@@ -82,10 +89,11 @@ package enum Planner {
         Copies(draft).refuse()
         StopStartStage(draft).letGoOfLog()
         // What leads to them and uses them.
-        for kind in draft.situation.desired.components.kinds { kind.plan(draft) }
+        planParts(at: .afterMembers)
         ServiceStage(draft).plan()
         // What left the manifest, once all that replaces it is there.
         PruneStage(draft).plan()
+        planParts(at: .last)
         // Problems that no step repairs, and what is worth knowing of the steps.
         AdviceStage(draft).add()
         MajorVersion.tell(draft)
@@ -112,6 +120,7 @@ extension Topology {
         withLogging = Set(nodes.filter { $0.value.hasLogging == true }.keys)
         withStartInterval = Set(nodes.filter { $0.value.knowsStartInterval }.keys)
         kept = FixedAtCreation.all(self, observed)
+        encryption = Encryption(desired, observed)
     }
 
     /// As a plan has it that changes nothing of what is there.

@@ -19,8 +19,11 @@ struct TriedChanges: Codable, Equatable {
         of steps: [Step], _ blueprint: Blueprint, before: Observed, after: Observed
     ) -> [NodeName: [FileSpec]] {
         var notes: [NodeName: [FileSpec]] = [:]
+        // These are made as the next plan has them.
+        let closed = steps.compactMap { ($0.action.task as? CloseEtcd)?.member.service }
         for step in steps {
             guard let address = step.action.triedContainer(in: blueprint.topology),
+                !closed.contains(address.service),
                 let container = after.container(address)
             else { continue }
             let declared =

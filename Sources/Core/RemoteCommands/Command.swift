@@ -8,6 +8,8 @@ package struct Script: Hashable, Sendable {
     package var input: Input
     /// How long it may take before its outcome counts as unknown.
     package var limit: Duration
+    /// It is to show that one can still log in.
+    package var needsNewConnection = false
     package enum Input: Hashable, Sendable {
         case none
         case plain(String)

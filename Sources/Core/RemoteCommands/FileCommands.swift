@@ -30,9 +30,10 @@ extension Command {
         let shared = Set(files.filter { $0.owner != nil }.map(\.path.parentFolder))
         var (input, calls, places) = ("", "", "")
         for file in files {
-            guard let folder = file.encloses else { continue }
-            calls += "enclose \(try ShellWord.quote(folder))"
-            calls += " \(try ShellWord.quote(file.path.parentFolder))\n"
+            for folder in file.encloses {
+                calls += "enclose \(try ShellWord.quote(folder))"
+                calls += " \(try ShellWord.quote(file.path.parentFolder))\n"
+            }
         }
         for file in files {
             let content = file.content.reveal()

@@ -71,6 +71,7 @@ package struct AdvertisedAddress: Hashable, Sendable {
     package var host: String
     package var postgres: UInt16
     package var patroni: UInt16
+    var usesTLS = false
 
     /// The service's own name and ports on a single node, which published ports need not cross;
     /// else the node's address and the published ports.
@@ -79,6 +80,7 @@ package struct AdvertisedAddress: Hashable, Sendable {
         host = node?.advertisedAddress ?? member.composeService.rawValue
         postgres = node == nil ? ContainerPort.postgres : member.ports.postgres
         patroni = node == nil ? ContainerPort.patroni : member.ports.patroni
+        usesTLS = desired.tls != nil
     }
     /// `host:port` of Postgres, an IPv6 address in brackets.
     package var postgresEndpoint: String { Endpoint(host, postgres).authority }

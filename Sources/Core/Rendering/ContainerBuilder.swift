@@ -27,7 +27,7 @@ struct ContainerBuilder {
         let address = ContainerAddress(spec.service, on: spec.node)
         spec.ports = (ports[address] ?? []).compactMap { published($0, of: address) }
         for part in desired.components.all {
-            part.add(to: &spec)
+            part.add(to: &spec, in: topology)
             let added = resolve(
                 part.variables(for: spec), for: part.service.rawValue, on: spec.node)
             spec.environment.merge(added) { own, _ in own }

@@ -15,7 +15,11 @@ extension Blueprint {
                 return !topology.members.contains { $0.node == node }
             default:
                 let kind = topology.desired.components.kinds.first { $0.paths.contains(path) }
-                if let kind { return !kept.contains(kind.service) }
+                if let kind {
+                    let part = topology.desired.components.declared(kind.service)
+                    return !kept.contains(kind.service)
+                        && part?.keeps(path, on: node, topology) != true
+                }
                 if let part = LoadMark.note.service(of: path) {
                     let nodes = topology.desired.components.declared(part)?
                         .nodes(in: topology.desired)

@@ -24,6 +24,7 @@ extension Goal {
                 : "no container of \(place) is stopped, but not all of"
                     + " them run"
         case .stopped: return "\(name) is stopped; to start it: matriarch start"
+        case .prepared: return "the servers of \(name) are ready; next: matriarch apply"
         case .etcdFounded:
             return "etcd has a quorum; to add its missing members: matriarch apply"
         case .restored(let restore):

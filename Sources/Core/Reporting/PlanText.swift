@@ -164,6 +164,7 @@ extension Hazard {
         case .repeated: "the last time it had no effect"
         case .passwords: "whoever logs in with the old password is refused"
         case .endSessions: "sessions with a long transaction are ended"
+        case .authority: "whoever relies on the former authority is refused"
         }
     }
 }

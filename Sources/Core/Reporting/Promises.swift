@@ -50,6 +50,11 @@ extension Look {
         return promises + kept + [fixes, certificates].compactMap(\.self)
     }
 
+    /// Those that have to be tried on a server, by their names.
+    package func trials() -> [String: Question<Promise>] {
+        topology.desired.components.all.reduce(into: [:]) { $0.merge($1.trials(self)) { $1 } }
+    }
+
     /// Holds where nothing of these kinds needs somebody.
     /// - Parameters:
     ///   - level: from which on it is broken.
@@ -197,8 +202,9 @@ extension Look {
         }
     }
 
-    /// `nil`: no member was given one.
+    /// Those that people gave to members; `nil`: none has one.
     private var certificates: Promise? {
+        guard topology.desired.tls == nil else { return nil }
         var (ends, silent): (Set<String>, [String]) = ([], [])
         for (member, reading) in (observed.activity ?? [:]).sorted(by: { $0.key < $1.key }) {
             guard let activity = reading.value, activity.isKnown else {

@@ -132,6 +132,13 @@ extension ClusterStatus {
     private static let ofServers = [
         Family("disk_free_bytes", "What is free on a disk with data.") { disks($0) { $0.free } },
         Family("disk_size_bytes", "How large that disk is.") { disks($0) { $0.size } },
+        Family("server_certificate_end_seconds", "When its first certificate ends, since 1970.") {
+            $0.observed.nodes.sorted { $0.key < $1.key }.compactMap { node, reading in
+                reading.value?.certificates?.ends.map {
+                    Sample(labels: [("node", node.rawValue)], value: $0)
+                }
+            }
+        },
         Family("clock_difference_seconds", "Between the servers that differ most.") {
             $0.observed.clockDifference.map { one($0.seconds) } ?? []
         },

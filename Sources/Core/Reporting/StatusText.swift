@@ -12,6 +12,9 @@ extension ClusterStatus {
             facts.append(("postgres", postgres.words))
         }
         facts += waysIn.map { ($0.service, $0.words) }
+        facts += look.topology.desired.components.all.compactMap { part in
+            part.fact(look).map { (part.service.rawValue, $0) }
+        }
         if let services { facts.append(("services", services)) }
         facts += backups?.facts.map { ("backups", $0) } ?? []
         facts += look.copies.map {

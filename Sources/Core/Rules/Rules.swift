@@ -66,4 +66,6 @@ package enum ReadingNeed: Hashable, Sendable {
     case leaderAccess(MemberName)
     /// With `activity`: which extensions of the leader's databases are outdated.
     case extensions
+    /// What each server lacks of that.
+    case setup(ServerSetup)
 }

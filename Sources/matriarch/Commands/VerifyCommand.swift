@@ -59,7 +59,7 @@ struct VerifyCommand: AsyncParsableCommand {
     }
 
     private static func promises(_ desired: Desired, isWriting: Bool) async throws -> [Promise] {
-        let (look, closed) = try await ReadingSession.using(desired) { session in
+        let (look, tried) = try await ReadingSession.using(desired) { session in
             var look = try await session.look(at: desired)
             // A look waits for the store of the backups, but not for long.
             for _ in 0..<2 where look.observed.backups?.isBeingAsked == true {
@@ -72,9 +72,11 @@ struct VerifyCommand: AsyncParsableCommand {
             let open = await session.nodes.ask(places.keys) {
                 OpenPorts.question(on: $0, places[$0] ?? [])
             }
-            return (look, look.closedPorts(open, of: places))
+            let tried = await session.nodes.ask(look.trials()).sorted { $0.key < $1.key }
+                .map { $1.value ?? Promise($0, .unknown, $1.reason ?? "") }
+            return (look, [look.closedPorts(open, of: places)].compactMap(\.self) + tried)
         }
-        let promises = look.promises() + [closed].compactMap(\.self)
+        let promises = look.promises() + tried
         guard isWriting else { return promises }
         return promises
             + (try await ActingSession.using(desired) { try await rows(look, $0) })

@@ -127,6 +127,9 @@ build_base() {
 
 build_server() { image "server:$SUITE" server "base:$SUITE" --build-arg "SUITE=$SUITE"; }
 
+# Few tests need it, so it is built when it is first asked for.
+build_bare() { image "bare:$SUITE" bare "base:$SUITE" --build-arg "SUITE=$SUITE"; }
+
 build_spilo() {
     postgres_image trixie bookworm "17 15" && wheel patroni 4.0.4 &&
         spilo_image spilo:4.0-p2 trixie 17 4.0.4 && spilo_image spilo:4.0-p3 trixie 17 4.0.4 || return 1

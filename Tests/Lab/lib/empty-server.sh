@@ -2,6 +2,7 @@
 # Runs inside a server: nothing is left of any project. KEEP_IMAGES spares images.
 set -eu
 if ufw status | grep -q '^Status: active'; then ufw --force reset >/dev/null; fi
+nft list tables | grep ' matriarch_' | sed 's/^/delete /' | nft -f -
 
 for container in $(docker ps -aq); do echo "$container"; done | xargs -r docker rm -fv >/dev/null
 docker volume ls -q | xargs -r docker volume rm -f >/dev/null

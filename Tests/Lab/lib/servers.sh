@@ -2,7 +2,9 @@
 # The servers: containers with an engine of their own, on a network where the machine reaches them
 # by address, each on a disk of its own size so that it can fill up.
 
-readonly ALL_SERVERS="node-1 node-2 node-3 hil-1"
+readonly ALL_SERVERS="node-1 node-2 node-3 node-4 hil-1"
+# It has systemd and sshd, and no docker.
+readonly BARE=node-4
 readonly DISKS=$HOME_DIR/disks
 # Above what a server has to have free before a plan looks closer.
 readonly DISK_SIZE=16G
@@ -11,7 +13,8 @@ servers_of() {
     case $1 in
         one) echo hil-1 ;;
         three) echo node-1 node-2 node-3 ;;
-        *) usage "no such shape: $1 (one, three)" ;;
+        bare) echo "$BARE" ;;
+        *) usage "no such shape: $1 (one, three, bare)" ;;
     esac
 }
 
@@ -20,6 +23,7 @@ address_of() {
         node-1) echo 172.30.0.11 ;;
         node-2) echo 172.30.0.12 ;;
         node-3) echo 172.30.0.13 ;;
+        node-4) echo 172.30.0.14 ;;
         hil-1) echo 172.30.0.20 ;;
         *) usage "no such server: $1 ($ALL_SERVERS)" ;;
     esac
@@ -30,6 +34,8 @@ pool_of() {
     local address
     address=$(address_of "$1") && echo "2${address##*.}"
 }
+
+image_of() { if [ "$1" = "$BARE" ]; then echo "$PREFIX/bare:$SUITE"; else echo "$SERVER_IMAGE"; fi; }
 
 container_of() { echo "$PREFIX-$1"; }
 
@@ -67,6 +73,7 @@ up() {
     esac
     engine_start
     images_are_there || build ""
+    [ "$shape" != bare ] || build_bare
     network_up
     registry_up
     store_up
@@ -117,20 +124,23 @@ server_up() {
         server_remove "$server"
         server_create "$server"
     fi
-    wait_until 90 "$server: its engine" engine_of_answers "$server"
+    wait_until 90 "$server: its start" has_started "$server"
 }
 
 # is_current SERVER — it is there, and made from the image as it is now
 is_current() {
     local made now
     made=$("$DOCKER" container inspect -f '{{.Image}}' "$(container_of "$1")" 2>/dev/null) || return 1
-    now=$("$DOCKER" image inspect -f '{{.Id}}' "$SERVER_IMAGE") && [ "$made" = "$now" ]
+    now=$("$DOCKER" image inspect -f '{{.Id}}' "$(image_of "$1")") && [ "$made" = "$now" ]
 }
 
-engine_of_answers() { in_server "$1" docker info; }
+has_started() {
+    if [ "$1" = "$BARE" ]; then in_server "$1" systemctl is-active ssh; else in_server "$1" docker info; fi
+}
 
 server_create() {
-    local server=$1 name mounts hosts=()
+    local server=$1 name mounts hosts=() init=--init
+    [ "$server" != "$BARE" ] || init="--tmpfs /run --tmpfs /run/lock"
     mounts=$(disk_make "$server") || return 1
     # No image name may lead out of the lab, not even when the registry does not have it.
     for name in ghcr.io quay.io registry-1.docker.io auth.docker.io index.docker.io; do
@@ -138,10 +148,10 @@ server_create() {
     done
     # shellcheck disable=SC2086 # lists of words
     "$DOCKER" run -d --name "$(container_of "$server")" --hostname "$server" \
-        --label "$PREFIX=server" --init --cgroupns private $ISOLATION $mounts \
+        --label "$PREFIX=server" $init --cgroupns private $ISOLATION $mounts \
         --network "$NETWORK" --ip "$(address_of "$server")" "${hosts[@]}" \
         --env "LAB_POOL=$(pool_of "$server")" --env "LAB_REGISTRY=$REGISTRY_ADDRESS" \
-        "$SERVER_IMAGE" >/dev/null
+        "$(image_of "$server")" >/dev/null
 }
 
 server_remove() {
@@ -184,8 +194,8 @@ down() {
     case "$*" in
         "") servers=$ALL_SERVERS ;;
         --all) all=1 servers=$ALL_SERVERS ;;
-        one | three) servers=$(servers_of "$1") ;;
-        *) usage "lab down [one|three] | lab down --all" ;;
+        one | three | bare) servers=$(servers_of "$1") ;;
+        *) usage "lab down [one|three|bare] | lab down --all" ;;
     esac
     if ! engine_answers; then
         engine_pid >/dev/null || { say "no engine answers: nothing is up"; return; }
@@ -217,7 +227,7 @@ reset() {
     done
     engine_answers || die "no engine answers: nothing is up (lab up one|three)"
     [ -n "$servers" ] || for argument in $ALL_SERVERS; do
-        if exists "$argument"; then servers="$servers $argument"; fi
+        if [ "$argument" != "$BARE" ] && exists "$argument"; then servers="$servers $argument"; fi
     done
     [ -n "$servers" ] || die "no server is up (lab up one|three)"
     registry_up

@@ -17,6 +17,7 @@ write_state() {
 admit() {
     in_server "$1" env "KEY=$(cat "$STATE/id_lab.pub")" sh -es <<'SH'
 for home in /root /home/deploy; do
+    [ -d "$home" ] || continue
     file=$home/.ssh/authorized_keys
     mkdir -p "$home/.ssh"
     grep -qxF "$KEY" "$file" 2>/dev/null || printf '%s\n' "$KEY" >>"$file"
@@ -80,6 +81,7 @@ SECRET_KEY_BASE=lab-secret-key-base-0123456789abcdefghijklmnopqrstuvwxyz01234567
 REALTIME_ENC_KEY=lab-realtime-key
 PG_META_CRYPTO_KEY=lab-meta-key-32-characters-long-
 DASHBOARD_PASSWORD=lab-dashboard-Ke8uz1Pw
+AUTHORITY_SECRET=lab-authority-Rk5vm8Tq2Wd7Lx4Gp9Zc3Bn
 BACKUP_ACCESS_KEY=$STORE_ACCESS_KEY
 BACKUP_SECRET_KEY=$STORE_SECRET_KEY
 BACKUP_ENCRYPTION_KEY=lab-backup-encryption-Xb2yh5Mf

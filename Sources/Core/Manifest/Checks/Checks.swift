@@ -38,6 +38,8 @@ struct Checks {
         health()
         pooler()
         backups()
+        tls()
+        firewall()
         supabase()
     }
 

@@ -56,7 +56,7 @@ extension Checks {
     }
 
     /// With a certificate Patroni answers by HTTPS alone.
-    static let plainPatroni = "HAProxy, the health check and Matriarch reach Patroni by HTTP"
+    static let plainPatroni = "write tls in the manifest: HAProxy and Matriarch have to know of it"
 
     /// Spilo's variables that follow from the rest of the manifest.
     private static let spilo: [(names: Set<String>, hint: String)] = [

@@ -68,6 +68,7 @@ extension NodeProbe {
         let sections = try ProbeSections(result)
         var node = ObservedNode()
         node.files = try files(sections)
+        node.certificates = HeldCertificates(on: node)
         let disk = space(sections["free"])
         (node.freeSpace, node.diskSize) = (disk?.free, disk?.size)
         node.disks = disks(sections["disks"])

@@ -25,7 +25,7 @@ package struct Backups: DeclaredPart {
             # \(FileSpec.signature). Only root enters this folder.
             # Containers get what is in it from docker.
 
-            """), mode: 0o600, encloses: "backups")
+            """), mode: 0o600, encloses: ["backups"])
     /// Where members see the folder.
     static let folder = "/etc/backups"
     static let program = folder + "/archive"
@@ -84,7 +84,7 @@ package struct Backups: DeclaredPart {
 
     // MARK: - What members get
 
-    package func add(to container: inout ContainerSpec) {
+    package func add(to container: inout ContainerSpec, in _: Topology) {
         guard case .postgres = container.role else { return }
         // The folder, not the files: a file that is mounted would go on showing its old content.
         container.mounts.append(

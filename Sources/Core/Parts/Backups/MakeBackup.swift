@@ -31,7 +31,8 @@ package struct MakeBackup: Action.Task {
 
 extension Backups {
     /// A cluster has a backup as soon as it can have one.
-    package static func plan(_ draft: Draft) {
+    package static func plan(_ draft: Draft, at moment: PlanMoment) {
+        guard moment == .afterMembers else { return }
         let situation = draft.situation
         defer { tell(draft) }
         guard let backups = situation.desired.components[Self.self] else { return }

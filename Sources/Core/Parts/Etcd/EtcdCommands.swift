@@ -50,6 +50,7 @@ extension Command {
     static func etcdctl(in container: String, isFed: Bool = false) throws(UnquotableText) -> String
     {
         "docker exec\(isFed ? " -i" : "") -e ETCDCTL_API=3 \(try ShellWord.quote(container)) etcdctl"
-            + " --endpoints=\(Endpoint.local(ContainerPort.etcdClient).url)"
+            // Without a scheme it uses TLS where its variables name certificates.
+            + " --endpoints=127.0.0.1:\(ContainerPort.etcdClient)"
     }
 }

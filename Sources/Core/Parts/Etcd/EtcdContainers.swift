@@ -18,13 +18,20 @@ extension ContainerBuilder {
             "NO_PROXY": DeclaredText("*"),
         ]
         environment.merge(resolve(etcd.environment, for: service.rawValue, on: member.node)) { $1 }
+        let clients = Endpoint("0.0.0.0", ContainerPort.etcdClient, scheme: desired.scheme)
+        var (listening, advertised) = (clients.url, address.client)
+        // Both at one port. Patroni follows what is advertised, whatever it was told itself.
+        if !topology.encryption.plainMembers.isEmpty {
+            listening = Endpoint(clients.host, clients.port).url + "," + listening
+            advertised.scheme = "http"
+        }
         environment.merge([
             "ETCD_NAME": DeclaredText(member.name.rawValue),
             "ETCD_DATA_DIR": DeclaredText(DataPlace.etcdData),
-            "ETCD_LISTEN_CLIENT_URLS": DeclaredText(
-                Endpoint("0.0.0.0", ContainerPort.etcdClient).url),
-            "ETCD_LISTEN_PEER_URLS": DeclaredText(Endpoint("0.0.0.0", ContainerPort.etcdPeer).url),
-            "ETCD_ADVERTISE_CLIENT_URLS": DeclaredText(address.client.url),
+            "ETCD_LISTEN_CLIENT_URLS": DeclaredText(listening),
+            "ETCD_LISTEN_PEER_URLS": DeclaredText(
+                Endpoint("0.0.0.0", ContainerPort.etcdPeer, scheme: desired.scheme).url),
+            "ETCD_ADVERTISE_CLIENT_URLS": DeclaredText(advertised.url),
         ]) { $1 }
         var spec = ContainerSpec(
             service: service, node: member.node, role: .etcd(member.name), image: etcd.image,
@@ -57,8 +64,13 @@ struct EtcdAddress {
     init(of member: EtcdMember, in desired: Desired, node: Node? = nil) {
         let node = desired.isSingleNode ? nil : node ?? desired.node(member.node)
         let host = node?.advertisedAddress ?? member.composeService.rawValue
-        client = Endpoint(host, node == nil ? ContainerPort.etcdClient : member.clientPort)
-        peerURL = Endpoint(host, node == nil ? ContainerPort.etcdPeer : member.peerPort).url
+        client = Endpoint(
+            host, node == nil ? ContainerPort.etcdClient : member.clientPort, scheme: desired.scheme
+        )
+        peerURL =
+            Endpoint(
+                host, node == nil ? ContainerPort.etcdPeer : member.peerPort, scheme: desired.scheme
+            ).url
     }
 }
 

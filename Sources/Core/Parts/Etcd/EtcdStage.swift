@@ -45,6 +45,7 @@ struct EtcdStage: Stage {
         for rank in 0...3 {
             for member in members where self.rank(member) == rank {
                 mend(member, after: &last)
+                listByHTTPS(member, after: &last)
             }
         }
         for name in leaving where !dead.contains(name) {
@@ -154,12 +155,15 @@ struct EtcdStage: Stage {
     /// etcd's members find each other by the addresses in their own list, which outlives a container:
     /// bound to another one, a member is lost to the others.
     func isListedWhereItWillBe(_ member: EtcdMember, _ changes: [FieldChange]) -> Bool {
-        let url = EtcdAddress(of: member, in: situation.desired).peerURL
+        var url = EtcdAddress(of: member, in: situation.desired).peerURL
         let peers = situation.observed.etcd.values.compactMap(\.value).flatMap(\.members)
         guard changes.contains(where: { $0.field == "ports" }),
             let peer = peers.first(where: { $0.name == member.name.rawValue }),
-            !peer.peerURLs.isEmpty, !peer.peerURLs.contains(url)
+            let listed = peer.peerURLs.first
         else { return true }
+        // The plan itself sees to TLS.
+        if listed.hasPrefix("http:") { url = url.replacing("https:", with: "http:") }
+        guard !peer.peerURLs.contains(url) else { return true }
         let id = String(peer.id, radix: 16)
         let project = situation.desired.project
         draft.block(

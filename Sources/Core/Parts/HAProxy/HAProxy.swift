@@ -15,6 +15,8 @@ package struct HAProxy: Component {
     package var writePort: UInt16 = 5000
     package var readPort: UInt16 = 5001
     package var statsPort: UInt16 = 7000
+    /// HTTPS for Supabase's gateway.
+    package var gatewayPort: UInt16?
     /// Take clients on every address, though the node has a private one.
     package var exposesClients = false
     /// Publish the statistics on every address. They are read-only.
@@ -41,6 +43,7 @@ package struct HAProxy: Component {
                     Key("write", .port, default: standard.writePort, "To the leader."),
                     Key("read", .port, default: standard.readPort, "To the replicas."),
                     Key("stats", .port, default: standard.statsPort, "Its own statistics."),
+                    Key("gateway", .port, "HTTPS for Supabase's gateway, with tls. Default: none."),
                 ])), "Published ports."),
         Key(
             "exposeClients", .boolean, default: standard.exposesClients,
@@ -64,6 +67,7 @@ package struct HAProxy: Component {
         writePort = view["ports"]["write"].port ?? writePort
         readPort = view["ports"]["read"].port ?? readPort
         statsPort = view["ports"]["stats"].port ?? statsPort
+        gatewayPort = view["ports"]["gateway"].port
         exposesClients = view["exposeClients"].bool ?? exposesClients
         exposesStats = view["exposeStats"].bool ?? exposesStats
         maxConnections = view["maxConnections"].int ?? maxConnections
@@ -78,9 +82,11 @@ package struct HAProxy: Component {
             ComponentPort(
                 key: "stats", port: statsPort, audience: exposesStats ? .everyone : .cluster),
         ]
+            + (gatewayPort.map { [ComponentPort(key: "gateway", port: $0, audience: .everyone)] }
+                ?? [])
     }
 
-    package func add(to container: inout ContainerSpec) {
+    package func add(to container: inout ContainerSpec, in _: Topology) {
         guard container.service == Self.service else { return }
         // The directory, not the file: a bind-mounted file would go on showing the old one after an
         // atomic rename.
@@ -91,7 +97,7 @@ package struct HAProxy: Component {
         container.chosen = ["stopGracePeriod"]
     }
 
-    private static let folder = "/usr/local/etc/haproxy"
+    static let folder = "/usr/local/etc/haproxy"
 
     package func files(_ topology: Topology, _ secrets: Secrets?) -> [FileSpec] {
         // Most clusters need one text for all of their servers.

@@ -21,6 +21,7 @@ extension HAProxy {
         let host = words[2][..<colon].filter { !"[]".contains($0) }
         return ListedMember(
             name: MemberName(String(words[1])), host: host,
-            ports: MemberPorts(postgres: postgres, patroni: patroni))
+            ports: MemberPorts(postgres: postgres, patroni: patroni),
+            usesTLS: words.contains("check-ssl"))
     }
 }

@@ -24,13 +24,47 @@ struct ProxyText {
 
     private var settings: String {
         let members = topology.places
-        let needsNames = members.contains { !$0.host.isAddressLiteral }
+        let needsNames = members.contains { !$0.host.isAddressLiteral } || proxy.gatewayPort != nil
         var servers = ""
         for member in members {
             servers += "  server \(member.name) \(member.endpoint) check"
-            servers += " port \(member.ports.patroni)\n"
+            servers += " port \(member.ports.patroni)\(member.usesTLS ? Self.checking : "")\n"
         }
-        return head(resolvingNames: needsNames) + listeners(servers: servers)
+        return head(resolvingNames: needsNames) + listeners(servers: servers) + gateway
+    }
+
+    private static let checking =
+        " check-ssl verify required ca-file \(CertificateFile.authorities(of: .haproxy).inside)"
+
+    /// What follows a port that it answers at itself.
+    private var encrypted: String {
+        topology.desired.tls == nil ? "" : " ssl crt \(CertificateFile.server(of: .haproxy).inside)"
+    }
+
+    private var console: String {
+        guard topology.desired.tls != nil else { return "" }
+        return """
+
+              # New certificates come through it, from inside of this container.
+              stats socket ipv4@127.0.0.1:\(proxy.console.port) level admin
+            """
+    }
+
+    /// Kong and Envoy need no certificate of their own by this, and no restart for a new one.
+    private var gateway: String {
+        guard let port = proxy.gatewayPort else { return "" }
+        return """
+
+            # Supabase's gateway on this server.
+            listen gateway
+              mode http
+              bind *:\(port)\(encrypted)
+              timeout http-request 30s
+              option forwardfor
+              http-request set-header X-Forwarded-Proto https
+              server gateway gateway:\(SupabaseKind.gateway.facts.port)
+
+            """
     }
 
     private func head(resolvingNames: Bool) -> String {
@@ -55,7 +89,7 @@ struct ProxyText {
               # Each of writes and reads may take all of its own; the rest is for the statistics.
               maxconn \(2 * proxy.maxConnections + 100)
               # A reload hands the listening sockets over through it: no connection is refused.
-              stats socket /tmp/haproxy.sock mode 600 level admin expose-fd listeners
+              stats socket /tmp/haproxy.sock mode 600 level admin expose-fd listeners\(console)
               # After a reload the old process keeps its sessions as long as they may be idle.
               hard-stop-after 24h
               set-var proc.start date(0,ms)
@@ -81,7 +115,7 @@ struct ProxyText {
 
             listen stats
               mode http
-              bind *:\(proxy.statsPort)
+              bind *:\(proxy.statsPort)\(encrypted)
               maxconn 50
               timeout client 30s
               timeout server 30s

@@ -82,7 +82,7 @@ package struct Pooler: Component {
 
     package var secretNames: Set<SecretName> { environment.secretNames.union([Self.secret]) }
 
-    package func add(to container: inout ContainerSpec) {
+    package func add(to container: inout ContainerSpec, in _: Topology) {
         guard container.service == Self.service else { return }
         container.mounts = [
             VolumeMount(source: .path("pooler"), target: PoolerText.folder, isReadOnly: true)
@@ -99,7 +99,9 @@ package struct Pooler: Component {
         host(from: node, nodes).map { Endpoint($0, writePort) }
     }
 
-    package static func plan(_ draft: Draft) { PoolerHoles.tell(draft) }
+    package static func plan(_ draft: Draft, at moment: PlanMoment) {
+        if moment == .afterMembers { PoolerHoles.tell(draft) }
+    }
 }
 
 extension Pooler {

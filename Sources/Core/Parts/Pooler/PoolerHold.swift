@@ -170,15 +170,7 @@ struct PoolerPause {
         Pooler.console("\(port)", command, options)
     }
 
-    /// A container that does not run has no clients.
     private func inside(_ script: String) -> String {
-        """
-        id=$(docker ps -q --filter label=com.docker.compose.project=\(project.name) \
-        --filter label=com.docker.compose.service=\(Pooler.service) \
-        --filter label=com.docker.compose.oneoff=False) || exit
-        [ -n "$id" ] || exit 0
-        docker exec "$id" sh -c \(ShellWord.quoted(script)) sh \(ShellWord.quoted(leader.name))
-
-        """
+        Compose.inside(Pooler.service, of: project, running: script, leader.name)
     }
 }

@@ -15,7 +15,7 @@ struct PoolerText {
 
     var files: [FileSpec] {
         let reader = FileReader(
-            service: Pooler.service, folder: Self.folder, load: ["sh", "-c", reload])
+            service: Pooler.service, folder: Self.folder, load: ["sh", "-c", pooler.reload])
         func file(_ path: String, _ text: String, _ readers: [FileReader]) -> FileSpec {
             FileSpec(
                 path: "pooler/\(path)", content: ResolvedText("\(head)\(text)"), readers: readers,
@@ -33,9 +33,19 @@ struct PoolerText {
         """
     }
 
-    private var reload: String {
-        "for port in \(pooler.writePort) \(pooler.readPort); do"
-            + " \(Pooler.console("$port", "RELOAD")) || exit; done"
+    /// In place of what `start` has made. It checks the members once all of them have their certificates.
+    private var certificates: String {
+        guard let tls = topology.desired.tls else { return "" }
+        let own = CertificateFile.server(of: .pooler).inside
+        let isRequired = tls.isRequired && !topology.exposures.values.contains(where: \.takesPlain)
+        return """
+
+            client_tls_sslmode = \(isRequired ? "require" : "allow")
+            client_tls_cert_file = \(own)
+            client_tls_key_file = \(own)
+            server_tls_sslmode = \(topology.places.allSatisfy(\.usesTLS) ? "verify-full" : "prefer")
+            server_tls_ca_file = \(CertificateFile.authorities(of: .pooler).inside)
+            """
     }
 
     /// Without `options` among those that are ignored, a stranger can stop PgBouncer before 1.26.1.
@@ -50,7 +60,7 @@ struct PoolerText {
             * = host=\(database.host) port=\(isForWrites ? database.port : database.readPort)
 
             [pgbouncer]
-            %include \(Self.scratch)/tls.ini
+            %include \(Self.scratch)/tls.ini\(certificates)
             listen_addr = *
             listen_port = \(isForWrites ? pooler.writePort : pooler.readPort)
             unix_socket_dir = \(Self.scratch)
@@ -143,6 +153,11 @@ extension Pooler {
 
     package func files(_ topology: Topology, _ secrets: Secrets?) -> [FileSpec] {
         nodes.flatMap { PoolerText(pooler: self, topology: topology, node: $0).files }
+    }
+
+    /// Has both of its processes read their files, inside of its container.
+    var reload: String {
+        "for port in \(writePort) \(readPort); do \(Self.console("$port", "RELOAD")) || exit; done"
     }
 
     /// HAProxy, on the same server where there is one.

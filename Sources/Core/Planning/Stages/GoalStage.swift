@@ -12,6 +12,7 @@ struct GoalStage: Stage {
         case .etcdFounded: return RecoverStage(draft).found()
         case .recovered(let kept, let chosen, let aside):
             return RecoverStage(draft).recover(kept, as: chosen, keepingAside: aside)
+        case .prepared(let setup): return SetupStage(draft).plan(setup)
         case .restored(let restore): return RestoreStage(draft).plan(restore)
         // Nobody leads without etcd, and what is down takes nothing away by its start. A member of Postgres
         // needs a leader to follow: it might lead itself, with older data than others have.
@@ -45,7 +46,8 @@ struct GoalStage: Stage {
             guard let member = member(name) else { return }
             rebuild(member, leader, since)
         case .inMaintenance(let node): StopStartStage(draft).stop(on: node, leader: leader)
-        case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored: return
+        case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored, .prepared:
+            return
         }
     }
 

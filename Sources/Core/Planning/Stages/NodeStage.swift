@@ -69,7 +69,8 @@ struct NodeStage: Stage {
         guard shown.dockerVersion != nil else {
             draft.block(
                 node, seen: "docker is not installed", expected: "docker with compose v2",
-                remedy: "Install docker and its compose plugin on \(node), then try again.")
+                remedy:
+                    "Install docker and its compose plugin on \(node), or run matriarch prepare.")
             return false
         }
         guard let compose = shown.composeVersion else {

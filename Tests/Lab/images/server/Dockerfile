@@ -1,4 +1,4 @@
-# A server look-alike: sshd, an own docker engine with compose v2, ufw, sudo.
+# A server look-alike: sshd, an own docker engine with compose v2, ufw, nft, sudo.
 ARG SUITE
 FROM matriarch-lab/lists:$SUITE AS lists
 
@@ -6,7 +6,7 @@ FROM matriarch-lab/base:$SUITE
 RUN --mount=type=bind,from=lists,target=/var/lib/apt/lists,rw \
     printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d && chmod +x /usr/sbin/policy-rc.d \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-        openssh-server docker.io docker-cli docker-compose ufw iptables iproute2 curl procps sudo \
+        openssh-server docker.io docker-cli docker-compose ufw iptables nftables iproute2 curl procps sudo \
  && rm -rf /var/cache/apt/*.bin /var/cache/apt/archives/*.deb /etc/ssh/ssh_host_*
 # A second user as servers have them: sudo without a password, docker only through sudo.
 RUN useradd --create-home --shell /bin/bash --password '*' deploy \

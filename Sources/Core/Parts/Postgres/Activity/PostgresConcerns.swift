@@ -143,7 +143,8 @@ extension Concerns {
     }
 
     private func certificate(_ name: MemberName, _ activity: PostgresActivity) {
-        guard let certificate = activity.certificate, certificate.isDue, let end = certificate.end
+        guard situation.desired.tls == nil, let certificate = activity.certificate,
+            certificate.isDue, let end = certificate.end
         else { return }
         let now = observed.nodes.values.compactMap { $0.value?.clock }.max()
         let left = certificate.endsAt.flatMap { end in now.map { end.distance(since: $0) } }

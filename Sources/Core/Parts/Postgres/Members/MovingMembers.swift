@@ -1,5 +1,5 @@
 /// Where clients find members that are not where the manifest has them: on another port, or at another
-/// address of their server. They stay there until they are recreated.
+/// address of their server, or without their certificates. They stay there until they are recreated.
 struct MovingMembers {
     /// Those that a recreation moves, with the ports that they have now.
     private(set) var moving: [MemberName: MemberPorts] = [:]
@@ -10,6 +10,7 @@ struct MovingMembers {
     /// Their servers could not be looked at, so nothing moves them.
     private var unseen: Set<MemberName> = []
     private var declared: [ListedMember] = []
+    private let plain: Set<MemberName>
     /// By which docker's network has them on one server.
     private let names: [MemberName: String]
     /// As the files of each server have them. No other server says where its clients go (S14).
@@ -21,6 +22,7 @@ struct MovingMembers {
     ) {
         self.leaving = leaving
         let desired = topology.desired
+        plain = topology.encryption.plainMembers
         names = Dictionary(
             topology.members.map { ($0.name, $0.composeService.rawValue) },
             uniquingKeysWith: { first, _ in first })
@@ -32,6 +34,9 @@ struct MovingMembers {
             case .present(let container, let changes) where !changes.isEmpty:
                 changed.insert(member.name)
                 let place = AdvertisedAddress(of: member, in: desired)
+                if plain.contains(member.name) {
+                    moving[member.name] = ListedMember(member.name, place).ports
+                }
                 guard !desired.isSingleNode, changes.contains(where: { $0.field == "ports" }),
                     !Self.isPublished(container, at: place)
                 else { continue }
@@ -91,8 +96,11 @@ struct MovingMembers {
             guard let ports = moving[place.name] else { return nil }
             let known = listed[place.name]
             // Docker's network has it by its name, and knows nothing of published ports.
-            if let known, known.host == names[place.name] { return known }
-            return ListedMember(name: place.name, host: known?.host ?? place.host, ports: ports)
+            var member = ListedMember(
+                name: place.name, host: known?.host ?? place.host, ports: ports)
+            if let known, known.host == names[place.name] { member = known }
+            member.usesTLS = place.usesTLS && !plain.contains(place.name)
+            return member
         }
         return members.filter { !declared.contains($0) } + leaving.compactMap { listed[$0] }
     }

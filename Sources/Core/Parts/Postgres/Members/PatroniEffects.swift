@@ -68,6 +68,7 @@ extension Facts {
             throw MissingFact("the container of \(member) has no address")
         }
         address.path = path
+        address.identity = observed.nodes[place.node]?.value?.webIdentity(for: place.container)
         return address
     }
 }

@@ -41,7 +41,7 @@ extension ContainerBuilder {
             service: service, node: member.node, role: .postgres(member.name), image: image,
             hostname: member.name.rawValue, environment: environment,
             mounts: data + postgres.volumes, folders: kept.folders, labels: kept.labels,
-            health: Self.patroniHealth, resources: resources,
+            health: patroniHealth, resources: resources,
             // Postgres may need minutes to end its sessions and write its last checkpoint.
             stopGracePeriod: .seconds(300), chosen: chosen(for: member),
             retired: ["PGUSER_ADMIN", "PGPASSWORD_ADMIN"],
@@ -74,13 +74,13 @@ extension ContainerBuilder {
 
     /// For people who read `docker compose ps`; Matriarch itself asks Patroni. `/liveness` and not
     /// `/health`: a replica that clones for an hour is not ill, and some restart what is "unhealthy".
-    private static let patroniHealth = HealthCheck(
-        test: ["CMD"] + Probe.direct
-            + [
-                "curl", "-fsS", "-o", "/dev/null",
-                Endpoint.local(ContainerPort.patroni).url + "/liveness",
-            ],
-        interval: .seconds(15), timeout: .seconds(5), retries: 3, startPeriod: .seconds(60))
+    private var patroniHealth: HealthCheck {
+        let patroni = Endpoint("127.0.0.1", ContainerPort.patroni, scheme: desired.scheme)
+        return HealthCheck(
+            test: ["CMD"] + Probe.direct + ["curl", "-fsS", "-o", "/dev/null"]
+                + (desired.tls == nil ? [] : TLS.curlOptions) + [patroni.url + "/liveness"],
+            interval: .seconds(15), timeout: .seconds(5), retries: 3, startPeriod: .seconds(60))
+    }
 
     /// What a manifest may override.
     private func defaults(image: ImageReference) -> [String: DeclaredText] {

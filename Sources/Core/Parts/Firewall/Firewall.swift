@@ -1,0 +1,88 @@
+import LibYAML
+
+/// Who may reach the cluster's ports, in a table of nftables that comes before docker's rules
+/// (`docs/decisions/0024`).
+package struct Firewall: DeclaredPart {
+    package static let service: ServiceName = "firewall"
+    package static let title = "Firewall"
+    package static let summary =
+        "Closes the cluster's ports to all but its servers and its clients."
+    static let path = "firewall/rules.nft"
+    package static let paths = [path]
+
+    var clients: [String]
+    var monitoring: [String]
+
+    package static let keys = [
+        Key(
+            "clients", .list(of: .text(.network), atLeast: 0), isRequired: true,
+            "Who may connect to the database, besides the servers."),
+        Key(
+            "monitoring", .list(of: .text(.network), atLeast: 0),
+            "Who may ask Patroni and HAProxy's statistics, besides the servers."),
+    ]
+
+    package init(_ view: View) {
+        clients = view["clients"].texts
+        monitoring = view["monitoring"].texts
+    }
+
+    package func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool { true }
+
+    package var question: ComponentQuestion? { .script { FirewallAnswer.question(on: $0, $1) } }
+
+    package static func plan(_ draft: Draft, at moment: PlanMoment) {
+        switch moment {
+        case .beforeContainers: FirewallStage(draft).open()
+        case .afterMembers: break
+        case .last: FirewallStage(draft).close()
+        }
+    }
+
+    package static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field? {
+        let nodes = draft.observed.nodes.sorted { $0.key < $1.key }.compactMap(\.value.value)
+        guard let rules = nodes.lazy.compactMap(FirewallRules.init(on:)).first else { return nil }
+        let lists = [("clients", rules.clients), ("monitoring", rules.monitoring)]
+        return .init(
+            service.rawValue,
+            lists.filter { $0 == "clients" || !$1.isEmpty }.map {
+                .init(key: $0, value: .words($1))
+            })
+    }
+}
+
+extension TextRule {
+    static let network = TextRule(
+        expectation: "an IP address, or a network such as 198.51.100.0/24", maximumLength: 49,
+        accepts: { text in
+            let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(
+                String.init)
+            let bits = parts[0].holds(":") ? 128 : 32
+            // nft reads 010 as eight.
+            let isPlain =
+                bits == 128
+                ? TextRule.address.isMet(by: parts[0]) && parts[0].numbersOfIPv6 != nil
+                : parts[0].isAddressLiteral
+                    && parts[0].split(separator: ".").allSatisfy {
+                        UInt8($0)?.description == "\($0)"
+                    }
+            return isPlain && parts.count <= 2
+                && parts.dropFirst().allSatisfy { (0...bits).map(String.init).contains($0) }
+        },
+        hint: {
+            $0.contains(where: \.isLetter) && !$0.holds(":") ? "rules can't follow a name" : nil
+        }
+    )
+}
+
+extension Checks {
+    mutating func firewall() {
+        guard desired.components[Firewall.self] != nil, !desired.isSingleNode else { return }
+        for node in desired.nodes where !node.advertisedAddress.isAddressLiteral {
+            error(
+                root["nodes"][node.name.rawValue].keyMark,
+                "nodes.\(node.name) has no IP address, so the firewall would keep it out",
+                expected: "privateAddress: the address by which it calls the other servers")
+        }
+    }
+}

@@ -1,0 +1,73 @@
+/// What a server says of its firewalls.
+struct FirewallAnswer: Equatable {
+    /// Those in our file there.
+    var rules: FirewallRules?
+    /// Words of the script: `nft`, `systemd`, `unit`, `table`, `intact`, and the firewalls of others.
+    private var found: Set<String>
+
+    var hasProgram: Bool { found.contains("nft") }
+    var hasServiceManager: Bool { found.contains("systemd") }
+    var isLoadedAtBoot: Bool { found.contains("unit") }
+    var others: [String] { ["ufw", "firewalld", "nftables.service"].filter(found.contains) }
+
+    /// Why the rules of its file are not in force, after the server's name; `nil`: they are.
+    var lack: String? {
+        found.contains("intact")
+            ? nil
+            : found.contains("table")
+                ? "has other firewall rules loaded than Matriarch wrote"
+                : "has no firewall rules loaded"
+    }
+
+    init(_ json: JSONValue) {
+        rules = json["rules"]?.string.flatMap(FirewallRules.init(json:))
+        found = Set((json["found"]?.array ?? []).compactMap(\.string))
+    }
+
+    /// Ends the file of the rules, with the digest of the table as nft listed it then.
+    static let loaded = "# loaded: "
+
+    /// - Parameter table: as a word of the shell.
+    static func digest(of table: String) -> String {
+        "nft --stateless list table inet \(table) | sha256sum | cut -c 1-64"
+    }
+
+    static func question(on node: NodeName, _ shown: ObservedNode) -> Question<JSONValue> {
+        let lines = shown.files[Firewall.path]?.content.reveal()?.split(separator: "\n") ?? []
+        func rest(after start: String) -> String {
+            String(lines.first { $0.hasPrefix(start) }?.dropFirst(start.count).prefix(100) ?? "")
+        }
+        let (table, digest) = (rest(after: "table inet "), rest(after: loaded))
+        let rules = FirewallRules(on: shown)?.json
+        return Question(on: node, within: .seconds(20)) { output in
+            let words = String(decoding: output.prefix(200), as: UTF8.self).split(separator: "\n")
+            return .object([
+                "found": .array(words.map { .string(String($0)) }),
+                "rules": rules.map { .string($0) } ?? .null,
+            ])
+        } script: {
+            """
+            table=\(try ShellWord.quote(table))
+            ! grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf || echo ufw
+            [ ! -d /run/systemd/system ] || echo systemd
+            wanted=/etc/systemd/system/multi-user.target.wants
+            [ ! -e "$wanted/$table.service" ] || echo unit
+            [ ! -e $wanted/firewalld.service ] || echo firewalld
+            [ ! -e /etc/systemd/system/sysinit.target.wants/nftables.service ] || echo nftables.service
+            command -v nft > /dev/null || exit 0
+            echo nft
+            tables=$(nft list tables)
+            printf '%s\\n' "$tables" | grep -Fqx "table inet $table" || exit 0
+            echo table
+            [ "$(\(Self.digest(of: "\"$table\"")))" != \(try ShellWord.quote(digest)) ] || echo intact
+
+            """
+        }
+    }
+}
+
+extension Observed {
+    func firewall(on node: NodeName) -> Reading<FirewallAnswer>? {
+        components[Firewall.service]?[node]?.map(FirewallAnswer.init)
+    }
+}

@@ -1,0 +1,145 @@
+import LibCrypto
+
+/// Who signs a cluster's certificates, with its key.
+package struct Authority: Sendable {
+    private let key: PrivateKey
+    private let name: String
+    /// Of an authority of one's own: its certificate, then those above it.
+    private let chain: [X509Certificate]
+
+    /// Of its key: its certificate may be made anew, and all that it has signed stays valid.
+    var identifier: String { key.identifier }
+
+    /// Why it can't sign, as a sentence for people.
+    package struct Problem: Error, Equatable, CustomStringConvertible {
+        package var description: String
+    }
+
+    /// `nil`: the cluster has no TLS, or a secret is not at hand.
+    package init?(of desired: Desired, _ secrets: Secrets?) throws(Problem) {
+        name = "Matriarch authority of \(desired.name)"
+        switch desired.tls?.source {
+        case nil: return nil
+        case .managed:
+            guard let secret = secrets?[TLS.secret] else { return nil }
+            key = try Self.key(from: secret, of: desired, beside: secrets)
+            chain = []
+        case .own(let path, let name):
+            guard let secret = secrets?[name], let text = secrets?[TLS.certificateSecret]
+            else { return nil }
+            guard let key = PrivateKey(pem: secret.reveal()), key.isOfUsualKind else {
+                throw Problem(
+                    description: "the secret \(name) is not the authority's key; expected an RSA or"
+                        + " ECDSA key in PEM, without a passphrase")
+            }
+            self.key = key
+            chain = X509Certificate.all(in: text.reveal())
+            if let fault = Self.fault(of: chain, key, name) {
+                throw Problem(description: "\(path) \(fault)")
+            }
+        }
+    }
+
+    /// Everybody who gets a certificate can try guesses of the secret, so it has to be long.
+    private static func key(
+        from secret: Secret, of desired: Desired, beside secrets: Secrets?
+    ) throws(Problem) -> PrivateKey {
+        let advice = "expected a long one of its own, such as from openssl rand -hex 24"
+        if let same = secrets?.values.filter({ $0.key != TLS.secret && $0.value == secret }).keys
+            .min()
+        {
+            throw Problem(
+                description:
+                    "the secret \(TLS.secret) is the same as \(same), which the servers know;"
+                    + " \(advice)")
+        }
+        let seed = Digest.scrypt(
+            secret.reveal().utf8, salt: "authority of \(desired.name)".utf8, cost: 2048)
+        guard secret.reveal().utf8.count >= 32, let key = PrivateKey(seed: seed) else {
+            throw Problem(description: "the secret \(TLS.secret) has less than 32 bytes; \(advice)")
+        }
+        return key
+    }
+
+    private static func fault(
+        of chain: [X509Certificate], _ key: PrivateKey, _ secret: SecretName
+    ) -> String? {
+        guard let own = chain.first, let root = chain.last else {
+            return "has no certificate; expected the authority's, in PEM"
+        }
+        if own.keyIdentifier != key.identifier {
+            return "does not begin with the certificate of the key \(secret); expected both of one"
+                + " authority"
+        }
+        if !own.isAuthority {
+            return "may not sign other certificates; expected one with basicConstraints CA:TRUE"
+        }
+        let isWhole = zip(chain, chain.dropFirst() + [root]).allSatisfy { $0.isSigned(by: $1) }
+        return isWhole
+            ? nil : "lacks who has signed it; expected each certificate above it, up to the root"
+    }
+
+    /// Until when it can sign; `nil`: for good.
+    var ends: Int64? { chain.compactMap(\.ends).min() }
+
+    /// Its certificate and those above it.
+    /// - Parameter known: a managed one's certificate stays as a server has it.
+    func certificates(among known: [X509Certificate] = []) throws(Problem) -> [X509Certificate] {
+        guard chain.isEmpty else { return chain }
+        if let kept = known.first(where: { $0.keyIdentifier == identifier && $0.isSigned(by: $0) })
+        {
+            return [kept]
+        }
+        // From 2020 to 2099.
+        let content = X509Certificate.Content(
+            name: name, life: 1_577_836_800...4_102_444_799,
+            extensions: [
+                "basicConstraints": "critical,CA:TRUE,pathlen:0",
+                "keyUsage": "critical,keyCertSign,cRLSign", "subjectKeyIdentifier": "hash",
+            ])
+        return [try sign(content, for: key, by: nil)]
+    }
+
+    /// A certificate, those between it and the root, and its new key.
+    /// - Parameter names: of a server. Without any it is a client's.
+    func issue(
+        to holder: String, names: [String], life: ClosedRange<Int64>, chain: [X509Certificate]
+    ) throws(Problem) -> Secret {
+        guard let key = (try? randomBytes(32)).flatMap(PrivateKey.init(seed:)) else {
+            throw Problem(description: "this machine has no randomness for a key")
+        }
+        let listed = names.map { ($0.isAddressLiteral ? "IP:" : "DNS:") + $0 }
+        let content = X509Certificate.Content(
+            name: holder, life: life,
+            extensions: names.isEmpty
+                ? [
+                    "keyUsage": "critical,digitalSignature", "extendedKeyUsage": "clientAuth",
+                    "authorityKeyIdentifier": "keyid",
+                ]
+                : [
+                    "keyUsage": "critical,digitalSignature", "extendedKeyUsage": "serverAuth",
+                    "authorityKeyIdentifier": "keyid",
+                    "subjectAltName": listed.joined(separator: ","),
+                ])
+        let all = [try sign(content, for: key, by: chain.first)] + chain.dropLast()
+        return Secret(all.map(\.pem).joined() + key.pem)
+    }
+
+    private func sign(
+        _ content: X509Certificate.Content, for other: PrivateKey, by issuer: X509Certificate?
+    ) throws(Problem) -> X509Certificate {
+        guard let made = X509Certificate(content, for: other, issuer: issuer, signer: key) else {
+            throw Problem(
+                description: "libcrypto could not make the certificate of \(content.name)")
+        }
+        return made
+    }
+}
+
+extension [X509Certificate] {
+    /// The first certificate of each key.
+    func pem(and others: [X509Certificate]) -> String {
+        var keys: Set<String> = []
+        return (self + others).filter { keys.insert($0.keyIdentifier).inserted }.map(\.pem).joined()
+    }
+}

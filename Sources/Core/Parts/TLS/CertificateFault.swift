@@ -1,0 +1,105 @@
+/// Why a server needs new certificates. Plans and concerns both go by this.
+enum CertificateFault: Equatable {
+    /// Not there, damaged, or with another one's key.
+    case missing(path: String)
+    /// Of an authority that the server does not trust.
+    case foreign(path: String)
+    case ended(Int64)
+    /// Of a former authority.
+    case former
+    case lacks(names: [String])
+    /// Two thirds of its life are over.
+    case due(HeldCertificates.Own)
+    /// It lives longer than the manifest has it.
+    case tooLong(Int64)
+    /// An apply was cut off after it had written them.
+    case notLoaded
+
+    /// The gravest first; `nil`: none.
+    init?(on name: NodeName, _ node: ObservedNode, _ topology: Topology) {
+        let files = topology.certificateFiles(on: name).filter(\.hasKey)
+        let names = topology.certificateNames(on: name)
+        let faults = files.compactMap { file -> Self? in
+            guard let own = node.certificates?.own[file.path] else {
+                return .missing(path: file.path)
+            }
+            return Self(of: own, file, for: names, at: node.clock, topology)
+        }
+        let isCutOff = node.files[LoadMark.note.of(TLS.service).path] != nil
+        guard let fault = faults.min(by: { $0.rank < $1.rank }) ?? (isCutOff ? .notLoaded : nil)
+        else { return nil }
+        self = fault
+    }
+
+    private init?(
+        of own: HeldCertificates.Own, _ file: CertificateFile, for names: [String], at now: Int64?,
+        _ topology: Topology
+    ) {
+        func plain(_ name: String) -> String {
+            name.numbersOfIPv6.map { "\($0)" } ?? name.lowercased()
+        }
+        let has = Set(own.names.map(plain))
+        let lacking = file.content == .server ? names.filter { !has.contains(plain($0)) } : []
+        if own.signer == nil {
+            self = .foreign(path: file.path)
+        } else if let now, now >= own.ends {
+            self = .ended(own.ends)
+        } else if let authority = topology.encryption.authority, own.signer != authority {
+            self = .former
+        } else if !lacking.isEmpty {
+            self = .lacks(names: lacking)
+        } else if let now, own.isOver(2, of: 3, at: now) {
+            self = .due(own)
+        } else if own.life > (topology.desired.tls?.lifetime ?? TLS.longestLife).wholeSeconds {
+            self = .tooLong(own.ends)
+        } else {
+            return nil
+        }
+    }
+
+    private var rank: Int {
+        switch self {
+        case .ended: 0
+        case .foreign: 1
+        case .missing: 2
+        case .former: 3
+        case .lacks: 4
+        case .due, .tooLong, .notLoaded: 5
+        }
+    }
+
+    /// Members refuse each other for it, and Matriarch too.
+    var stopsMembers: Bool {
+        switch self {
+        case .ended: true
+        case .missing(let path), .foreign(let path):
+            [CertificateFile.server.path, CertificateFile.client.path].contains(path)
+        case .former, .lacks, .due, .tooLong, .notLoaded: false
+        }
+    }
+
+    /// As a clause. It stays the same while time passes, as a reviewed plan has it.
+    func text(on node: NodeName) -> String {
+        let own = "the certificate of \(node)"
+        return switch self {
+        case .missing(let path): "\(node) has no certificate with its key in \(path)"
+        case .foreign(let path): "\(path) on \(node) is not of the cluster's authority"
+        case .ended(let end): "\(own) ended at \(Moments.text(of: end))"
+        case .former: "\(own) is of the former authority"
+        case .lacks(let names): "\(own) is not for \(names.joined(separator: ", "))"
+        case .due(let held): "\(own) ends at \(Moments.text(of: held.ends))"
+        case .tooLong(let end):
+            "\(own) is valid until \(Moments.text(of: end)), beyond tls.lifetime"
+        case .notLoaded: "\(own) was written, and perhaps not loaded"
+        }
+    }
+}
+
+extension HeldCertificates.Own {
+    fileprivate var life: Int64 { ends.distance(since: begins) }
+
+    /// Whether this share of its life is over.
+    func isOver(_ share: Int64, of whole: Int64, at now: Int64) -> Bool {
+        now.distance(since: begins) >= life / whole * share
+    }
+}

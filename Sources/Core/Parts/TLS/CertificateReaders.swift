@@ -1,0 +1,76 @@
+/// Who may read a file with certificates, and how each takes a new one while it runs.
+struct CertificateReaders {
+    private let members: [ServiceName]
+    private let desired: Desired
+
+    init(_ running: [ObservedContainer], _ desired: Desired) {
+        members = running.filter { $0.hasCertificates && desired.isMember($0, isKnown: false) }
+            .map(\.service)
+        self.desired = desired
+    }
+
+    /// etcd reads its own for each connection, and libpq the authorities.
+    func spec(_ file: CertificateFile, _ text: Secret) -> FileSpec {
+        let whole = "# \(FileSpec.signature) for cluster \(desired.name).\n" + text.reveal()
+        var spec = FileSpec(
+            path: file.path,
+            content: file.hasKey ? ResolvedText(sensitive: Secret(whole)) : ResolvedText(whole))
+        switch file.holder {
+        case .everybody: break
+        case .members:
+            (spec.mode, spec.owner) = (0o400, "101:103")
+            spec.readers = members.map {
+                FileReader(service: $0, load: ["python3", "-I", "-c", Self.patroni, file.inside])
+            }.filter { _ in file == .server }
+        case .haproxy:
+            if file.hasKey { (spec.mode, spec.owner) = (0o400, "99:99") }
+            let load = desired.haproxy?.console.load(file) ?? ":"
+            spec.readers = [FileReader(service: HAProxy.service, load: ["sh", "-c", load])]
+        case .pooler:
+            // Images differ in who runs it. So the folder above keeps others away.
+            spec.readers = [
+                FileReader(check: ["sh", "-c", Self.isEnclosed]),
+                FileReader(
+                    service: Pooler.service, load: ["sh", "-c", desired.pooler?.reload ?? ":"]),
+            ]
+        }
+        return spec
+    }
+
+    private static let isEnclosed = """
+        [ -L pooler ] || { echo "the folder pooler has files of others: move them away" >&2; exit 1; }
+        """
+
+    /// Patroni tells Postgres. One that does not answer yet would end by the signal, and reads the file anyway.
+    private static let patroni = """
+        import ssl, subprocess, sys, time
+        def shown():
+            try:
+                return ssl.get_server_certificate(("127.0.0.1", \(ContainerPort.patroni)), timeout=5)
+            except OSError:
+                return None
+        text = open(sys.argv[1]).read()
+        if shown() or time.sleep(1) or shown():
+            subprocess.run(["sv", "hup", "/etc/service/patroni"], check=True)
+            late = time.monotonic() + 90
+            while (shown() or "none") not in text:
+                if time.monotonic() > late:
+                    sys.exit("Patroni did not load its new certificate within 90 s: see its log")
+                time.sleep(0.2)
+        """
+}
+
+extension TLS {
+    /// Patroni closes its port to load a certificate. HAProxy would take the leader for down within a tenth of a
+    /// second, and end all sessions.
+    package func holds(
+        during action: Action, costing disruption: Disruption, _ topology: Topology
+    ) -> [Hold] {
+        guard let task = action.task as? GiveCertificates, !task.members.isEmpty,
+            let console = topology.desired.haproxy?.console
+        else { return [] }
+        return task.proxies.map {
+            console.holdChecks(of: task.members, on: $0, in: topology.desired.project)
+        }
+    }
+}

@@ -1,0 +1,185 @@
+/// Certificates, and the way of a running cluster to them (`docs/decisions/0023`).
+struct CertificateStage: Stage {
+    let draft: Draft
+    private var encryption: Encryption { situation.topology.encryption }
+
+    /// Servers that were seen, the leader's last.
+    private var servers: [(name: NodeName, shown: ObservedNode)] {
+        let last = situation.health.leader.flatMap { situation.live[$0]?.node }
+        let used = situation.topology.nodesWithContainers
+        return situation.desired.nodes.map(\.name).filter(used.contains)
+            .compactMap { name in situation.node(name).map { (name, $0) } }
+            .puttingLast { $0.name == last }
+    }
+
+    private func fault(_ name: NodeName, _ shown: ObservedNode) -> CertificateFault? {
+        CertificateFault(on: name, shown, situation.topology)
+    }
+
+    /// The servers know another authority than the manifest.
+    private var isChanging: Bool {
+        guard let authority = encryption.authority else { return false }
+        return servers.contains { _, shown in
+            shown.certificates?.own.values.contains { ![nil, authority].contains($0.signer) }
+                == true
+        }
+    }
+
+    /// Some container relies on the certificates that are there.
+    private var isInUse: Bool { situation.present.contains { $1.hasCertificates } }
+
+    /// Before any container is made or changed.
+    func begin() {
+        guard situation.desired.tls != nil else { return refuseWayBack() }
+        guard isAllowed() else { return }
+        let stopped = servers.filter { name, shown in
+            shown.containers.contains(where: \.hasCertificates)
+                && fault(name, shown)?.stopsMembers == true
+        }
+        let base = draft.prepared
+        var last: [StepID] = []
+        for (name, shown) in servers {
+            var (fault, causes) = (fault(name, shown), causesToTrust(name, shown))
+            // All have to trust the new authority before the first one shows a certificate of it.
+            if isChanging, isInUse, stopped.isEmpty { fault = nil }
+            if let fault { causes.insert(.broken(fault.text(on: name)), at: 0) }
+            guard !causes.isEmpty else { continue }
+            // Patroni reads authorities only with a new certificate of its own.
+            let isIssuing = fault != nil || encryption.endsFormer && hasFormer
+            let step = give(isIssuing ? .issue : .trust, to: name, causes, after: base + last)
+            draft.prepared.append(step)
+            if shown.containers.contains(where: \.hasCertificates) { last = [step] }
+        }
+        guard !stopped.isEmpty else { return }
+        draft.isOnlyPrepared = true
+        draft.advise(
+            "without valid certificates nobody can tell how the members are. This plan gives them new"
+                + " ones, and nothing else. Then run plan again")
+    }
+
+    /// Once the members are as declared.
+    func closePlainWays() {
+        let plain = encryption.plainMembers
+        guard !plain.isEmpty, plain.isSubset(of: draft.recreated.union(draft.removed)) else {
+            return
+        }
+        let after = draft.beforeNextMember + draft.reloads
+        draft.lastTakenDown = servers.map { name, _ in
+            give(
+                .checkMembers, to: name, [.topology("every member has its certificate by then")],
+                after: after)
+        }
+        EtcdStage(draft).refusePlainClients()
+    }
+
+    /// Once all containers are as declared.
+    func end() {
+        guard situation.desired.tls != nil, draft.blockers.isEmpty else { return }
+        guard isChanging, isInUse else { return tellOfFormer() }
+        var last = draft.beforeNextMember + draft.reloads + draft.services
+        for (name, shown) in servers {
+            guard let fault = fault(name, shown) else { continue }
+            last = [give(.issue, to: name, [.topology(fault.text(on: name))], after: last)]
+        }
+        draft.advise(
+            "applications that check the certificate have to trust the new authority first: matriarch"
+                + " authority --declared prints both")
+    }
+
+    private func causesToTrust(_ name: NodeName, _ shown: ObservedNode) -> [Cause] {
+        let trusted = shown.certificates?.trusted ?? [:]
+        let wanted = encryption.signers[name] ?? []
+        let files = situation.topology.certificateFiles(on: name).filter {
+            !$0.hasKey && ($0 != .ofMembers || encryption.plainMembers.isEmpty)
+        }
+        let signers = shown.certificates?.signers ?? []
+        guard !signers.isEmpty else { return [.missing("\(name) trusts no authority yet")] }
+        if Set(signers) != Set(wanted) {
+            let text = encryption.endsFormer ? "no longer the former one" : "the new authority, too"
+            return [.topology("\(name) is to trust \(text)")]
+        }
+        let wrong = files.first { !Set(trusted[$0.path] ?? []).isSuperset(of: wanted) }
+        return wrong.map { [.missing("the authority is not in \($0.path) on \(name)")] } ?? []
+    }
+
+    private func give(
+        _ verb: GiveCertificates.Verb, to node: NodeName, _ causes: [Cause], after: [StepID]
+    ) -> StepID {
+        let members = situation.live.values.filter { member in
+            member.node == node && situation.container(of: member.name)?.hasCertificates == true
+        }
+        let proxies = (situation.desired.haproxy?.nodes ?? []).filter { situation.node($0) != nil }
+        let task = GiveCertificates(
+            verb: verb, node: node, authority: encryption.authority,
+            members: verb == .issue ? members.map(\.name).sorted() : [], proxies: proxies)
+        let isFirst = situation.node(node)?.certificates?.own.isEmpty != false
+        return draft.add(
+            "\(verb.rawValue):\(node)", .task(task),
+            because: isFirst && verb == .issue ? [.missing("\(node) has none yet")] : causes,
+            after: after, done: .commandSucceeded, limit: GiveCertificates.limit,
+            hazards: isChanging || encryption.endsFormer && hasFormer ? [.authority] : [])
+    }
+
+    private var hasFormer: Bool { servers.contains { $1.certificates?.signers.count ?? 0 > 1 } }
+
+    private func tellOfFormer() {
+        guard hasFormer, !encryption.endsFormer else { return }
+        draft.advise(
+            "certificates of a former authority still count. To end that: --accept authority, which"
+                + " recreates etcd's members one at a time")
+    }
+
+    // MARK: - What can't be done
+
+    private func isAllowed() -> Bool {
+        let before = draft.blockers.count
+        let new = servers.first { name, shown in
+            guard case .missing? = fault(name, shown) else { return false }
+            return !shown.containers.contains(where: \.hasCertificates)
+        }
+        if isChanging, isInUse,
+            draft.isEverythingSeen([TLS.service], before: "the authority changes"),
+            let new
+        {
+            draft.block(
+                new.name,
+                seen: "it is new, and the manifest has another authority than the servers",
+                expected: "one of the two at a time",
+                remedy: "If the authority is to stay, correct its secret. Otherwise first apply"
+                    + " without \(new.name).")
+        }
+        // Its members would look for each other by HTTP, and all of them answer by HTTPS.
+        let isBegun =
+            isInUse
+            || servers.contains { $1.files[CertificateFile.ofMembers.path] != nil }
+        if !isBegun, !EtcdStage(draft).isFresh, Rules.etcdMembers(situation.observed) == nil,
+            !situation.isFirstStart
+        {
+            draft.block(
+                "etcd", seen: "it does not answer",
+                expected: "an etcd that works before it gets TLS",
+                remedy: "First apply the manifest without tls.")
+        }
+        return draft.blockers.count == before
+    }
+
+    private func refuseWayBack() {
+        guard let first = situation.present.first(where: { $1.hasCertificates }) else { return }
+        draft.block(
+            first.address, seen: "it has certificates, and the manifest has no tls",
+            expected: "tls in the manifest",
+            remedy: "Write it again. Matriarch does not take TLS from a cluster.")
+        draft.isOnlyPrepared = true
+    }
+}
+
+extension TLS {
+    package static func plan(_ draft: Draft, at moment: PlanMoment) {
+        let stage = CertificateStage(draft)
+        switch moment {
+        case .beforeContainers: stage.begin()
+        case .afterMembers: stage.closePlainWays()
+        case .last: stage.end()
+        }
+    }
+}

@@ -1,0 +1,112 @@
+import LibCrypto
+
+/// Writes certificates on a server, and has them read by all that runs there. Nothing restarts.
+///
+/// Keys are made when it acts, so no plan has one.
+struct GiveCertificates: Action.Task {
+    enum Verb: String {
+        /// New ones of its own, and the authorities.
+        case issue = "issue-certificates"
+        /// The authorities alone.
+        case trust = "trust-authority"
+        /// The same, for replicas as well.
+        case checkMembers = "check-members"
+    }
+
+    /// Patroni reads its files between two turns of its loop, and a server may have several.
+    static let limit = Duration.seconds(300)
+
+    var verb: Verb
+    var node: NodeName
+    /// Its key, for a review; `nil`: the plan is made without secrets.
+    var authority: String?
+    /// Those whose Patroni closes its port for a moment by this.
+    var members: [MemberName] = []
+    /// Servers with an HAProxy that would take this for a failure.
+    var proxies: [NodeName] = []
+
+    var json: JSONValue {
+        .term(
+            "tls", verb: verb.rawValue.replacing("-", with: "_"), node: node,
+            ["authority": authority.map { .string($0) }])
+    }
+
+    func traits(in topology: Topology) -> Traits {
+        let words =
+            switch verb {
+            case .issue: "issue"
+            case .trust: "trust the authority"
+            case .checkMembers: "check the leader's from now on"
+            }
+        return Traits(reads: [.node(node)], words: Words(.change, "certificates", on: node, words))
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let server = facts.observed.server(node)
+        guard let shown = server.value else { throw MissingFact(server.reason ?? "") }
+        guard let authority = try Authority(of: facts.topology.desired, facts.blueprint.secrets)
+        else { throw MissingFact("the authority's secret was withheld") }
+        let texts = try texts(by: authority, shown, facts)
+        let running = shown.containers.filter { $0.state == .running }
+        let readers = CertificateReaders(running, facts.topology.desired)
+        let wanted = facts.topology.certificateFiles(on: node).filter {
+            $0 != .ofMembers || verb == .checkMembers
+                || facts.topology.encryption.plainMembers.isEmpty
+        }
+        var files = wanted.compactMap { file in texts[file.content].map { readers.spec(file, $0) } }
+        files.insert(Self.enclosure(of: wanted), at: 0)
+        var command = try Command.load(
+            files, of: TLS.service,
+            containers: Dictionary(running.map { ($0.service, $0.id) }) { first, _ in first },
+            in: facts.project)
+        (command.summary, command.script.limit) = ("load the certificates", Self.limit)
+        return [.command(command, on: node)]
+    }
+
+    private func texts(
+        by authority: Authority, _ shown: ObservedNode, _ facts: Facts
+    ) throws -> [CertificateFile.Content: Secret] {
+        let known = shown.certificates(in: .authorities)
+        let chain = try authority.certificates(among: known)
+        let keepsFormer = !facts.topology.encryption.endsFormer
+        let signers = keepsFormer ? shown.certificates(in: .signers) : []
+        var texts: [CertificateFile.Content: Secret] = [
+            .signers: Secret(Array(chain.prefix(1)).pem(and: signers)),
+            .authorities: Secret(chain.pem(and: keepsFormer ? signers + known : [])),
+        ]
+        guard verb == .issue else { return texts }
+        let life = try life(by: shown.clock, facts)
+        if let end = authority.ends, end < life.upperBound {
+            throw MissingFact(
+                "the authority's own certificate ends at \(Moments.text(of: end)), before a new one"
+                    + " would: renew it, or shorten tls.lifetime")
+        }
+        let names = facts.topology.certificateNames(on: node)
+        texts[.server] = try authority.issue(to: "\(node)", names: names, life: life, chain: chain)
+        texts[.client] = try authority.issue(to: "\(node)", names: [], life: life, chain: chain)
+        return texts
+    }
+
+    /// It begins a while ago, for clocks that are late. S14: no server gets one for the future by its own word.
+    private func life(by clock: Int64?, _ facts: Facts) throws(MissingFact) -> ClosedRange<Int64> {
+        let clocks = facts.observed.nodes.values.compactMap { $0.value?.clock }.sorted()
+        guard let clock, (0..<1 << 37).contains(clock),
+            abs(clock.distance(since: clocks[(clocks.count - 1) / 2])) < 86_400
+        else {
+            throw MissingFact(
+                "the clock of \(node) differs from the others by a day or more: set it, then try again"
+            )
+        }
+        let length = (facts.topology.desired.tls?.lifetime ?? TLS.longestLife).wholeSeconds
+        let begins = clock - min(3600, length / 10)
+        return begins...begins + length
+    }
+
+    private static func enclosure(of files: [CertificateFile]) -> FileSpec {
+        FileSpec(
+            path: CertificateFile.enclosure,
+            content: ResolvedText(
+                "# \(FileSpec.signature). Folders with keys are here, where only root enters.\n"),
+            mode: 0o600, encloses: Set(files.filter(\.hasKey).map(\.holder.rawValue)).sorted())
+    }
+}

@@ -1,0 +1,114 @@
+import LibCrypto
+
+/// What people are told of certificates.
+extension TLS {
+    /// A renewal that is due is a step of the plan. It concerns somebody once no apply has come for long.
+    package func tell(_ concerns: Concerns) {
+        for name in concerns.situation.desired.nodes.map(\.name) {
+            guard let node = concerns.situation.node(name),
+                node.containers.contains(where: \.hasCertificates),
+                let fault = CertificateFault(on: name, node, concerns.situation.topology)
+            else { continue }
+            var level = Concern.Level.warning
+            switch fault {
+            case .former, .tooLong, .notLoaded: continue
+            case .missing, .foreign, .ended: level = fault.stopsMembers ? .critical : .warning
+            case .lacks: break
+            case .due(let own):
+                guard let now = node.clock, own.isOver(3, of: 4, at: now) else { continue }
+                if own.isOver(9, of: 10, at: now) { level = .critical }
+            }
+            concerns.tell(
+                .certificate, level, of: .server(name), fault.text(on: name),
+                remedy: "give it a new one: matriarch apply", comesBeforePlan: fault.stopsMembers)
+        }
+    }
+
+    package func fact(_ look: Look) -> String? {
+        let ends = look.observed.nodes.values.compactMap { node in
+            node.value.flatMap { node in node.certificates?.ends.map { ($0, node.clock ?? $0) } }
+        }
+        return ends.min { $0.0 < $1.0 }.map { end, now in
+            let left = Duration.seconds(end.distance(since: now))
+            return
+                "the next certificate \(left > .zero ? "ends" : "ended") at \(Moments.text(of: end))"
+                + (left > .zero ? ", in \(left.inWords)" : "")
+        }
+    }
+
+    package func promises(_ look: Look) -> [Promise] {
+        let plain = look.topology.encryption.plainMembers.sorted().map(\.rawValue)
+        return [
+            look.promise(
+                "certificates are renewed in time", without: [.certificate], from: .warning,
+                fact(look).map { .known($0) } ?? .unreachable("no server has one")),
+            Promise(
+                "every member uses TLS", plain.isEmpty ? .holds : .broken,
+                plain.isEmpty ? "all that were seen do" : "not \(plain.joined(separator: ", "))",
+                remedy: "matriarch apply"),
+        ]
+    }
+
+    /// Connects as an application does that checks the certificate, from a member's container.
+    package func trials(_ look: Look) -> [String: Question<Promise>] {
+        let desired = look.topology.desired
+        guard
+            let client = look.membersThatRun.sorted(by: { $0.key < $1.key }).first(where: {
+                !look.topology.encryption.plainMembers.contains($0.key)
+            })?.value
+        else { return [:] }
+        var trials: [String: Question<Promise>] = [:]
+        for way in desired.components.withContainers where type(of: way).isWayIn {
+            guard let port = way.ports.first?.port else { continue }
+            for node in desired.nodes where way.nodes.contains(node.name) {
+                let host =
+                    node.advertisedAddress.isLoopback
+                    ? way.service.rawValue : node.advertisedAddress
+                let name = "clients can check \(type(of: way).title) on \(node.name)"
+                trials[name] = Self.trial(
+                    name, at: Endpoint(host, port), from: client.container, on: client.node)
+            }
+        }
+        return trials
+    }
+
+    private static func trial(
+        _ name: String, at place: Endpoint, from container: String, on node: NodeName
+    ) -> Question<Promise> {
+        Question(on: node, within: .seconds(20)) { output in
+            let said = String(decoding: output.prefix(1 << 16), as: UTF8.self)
+                .split(separator: "\n")
+            guard said.contains("Verification: OK") else {
+                let reason = said.first { $0.contains("error") } ?? "no answer by TLS"
+                return Promise(
+                    name, .broken, String(reason).cut(toBytes: 200).printable,
+                    remedy: "see what is wrong with the certificates: matriarch plan")
+            }
+            return Promise(
+                name, .holds,
+                "host=\(place.host) port=\(place.port) sslmode=verify-full sslrootcert=authority.crt"
+            )
+        } script: {
+            """
+            docker exec \(try ShellWord.quote(container)) timeout 10 openssl s_client -brief \
+            -starttls postgres -connect \(try ShellWord.quote(place.authority)) \
+            -verify_\(place.host.isAddressLiteral ? "ip" : "hostname") \(try ShellWord.quote(place.host)) \
+            -verify_return_error -CAfile \(CertificateFile.authorities.inside) 2>&1 || :
+
+            """
+        }
+    }
+}
+
+extension Observed {
+    /// What applications have to trust, in PEM. S14: of the servers' only what all have that were seen.
+    package func authorities(with declared: Authority?) throws(Authority.Problem) -> String {
+        let all = nodes.sorted { $0.key < $1.key }.compactMap {
+            $0.value.value?.certificates(in: .authorities)
+        }.filter { !$0.isEmpty }
+        let common = (all.first ?? []).filter { one in
+            all.allSatisfy { $0.contains { $0.keyIdentifier == one.keyIdentifier } }
+        }
+        return (try declared?.certificates(among: common) ?? []).pem(and: common)
+    }
+}

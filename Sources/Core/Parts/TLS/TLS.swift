@@ -1,0 +1,123 @@
+/// Certificates for all that the parts say to each other, and for clients (`docs/decisions/0023`).
+///
+/// The authority's key stays on the machine that applies. Each server gets what its containers need.
+package struct TLS: DeclaredPart {
+    package static let service: ServiceName = "tls"
+    package static let title = "TLS"
+    package static let summary = "Certificates for all parts, which each apply renews in time."
+    package static let paths = CertificateFile.all.map(\.path) + [CertificateFile.enclosure]
+    /// What a managed authority is made from.
+    static let secret = SecretName("authority")
+    static let longestLife = Duration.days(90)
+
+    var source = Source.managed
+    /// Nobody connects to the database without TLS.
+    var isRequired = false
+    /// By which clients call the database, besides the servers' addresses.
+    var names: [String] = []
+    var lifetime = longestLife
+
+    enum Source: Hashable, Sendable {
+        case managed
+        /// The path of its certificate, relative to the manifest.
+        case own(certificate: String, key: SecretName)
+    }
+
+    /// The certificate is no secret, but is read as one: a manifest that nobody has reviewed reads no file.
+    static let certificateSecret = SecretName("tls.authority.certificate")
+
+    package static let keys = [
+        Key(
+            "authority", .choice([.words(["managed"]), .object(ownAuthority)]), isRequired: true,
+            "Who signs: managed makes an authority from the secret authority."),
+        Key(
+            "clients", .words(["allow", "require"]), default: "allow",
+            "Whether clients of the database may use TLS, or have to."),
+        Key(
+            "names", .list(of: .text(.address), atLeast: 0),
+            "Host names and addresses by which clients call the database, besides the servers' own."
+        ),
+        Key(
+            "lifetime", .text(.lifetime), default: longestLife.inWords,
+            "How long a certificate is valid. It is renewed after two thirds of that."),
+    ]
+
+    private static let ownAuthority = ObjectShape(keys: [
+        Key(
+            "certificate",
+            .object(
+                ObjectShape(keys: [
+                    Key("file", .text(.word), isRequired: true, "Relative to the manifest.")
+                ])), isRequired: true, "In PEM, followed by those that have signed it."),
+        Key(
+            "key",
+            .object(
+                ObjectShape(keys: [
+                    Key(
+                        "secret", .text(.secretName), isRequired: true,
+                        "The secret that holds the value.")
+                ])), isRequired: true, "Its private key in PEM, without a passphrase."),
+    ])
+
+    package init(_ view: View) {
+        let own = view["authority"]
+        if let file = own["certificate"]["file"].text, let key = own["key"]["secret"].text {
+            source = .own(certificate: file, key: SecretName(key))
+        }
+        isRequired = view["clients"].text == "require"
+        names = view["names"].texts
+        lifetime = view["lifetime"].text.flatMap(Duration.init(lifetime:)) ?? lifetime
+    }
+
+    package var secretNames: Set<SecretName> {
+        if case .own(_, let key) = source { [key, Self.certificateSecret] } else { [Self.secret] }
+    }
+
+    package var publicFiles: [SecretName: String] {
+        if case .own(let path, _) = source { [Self.certificateSecret: path] } else { [:] }
+    }
+
+    /// A key that no container needs any more ends with its certificate.
+    package func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool {
+        topology.nodesWithContainers.contains(node)
+    }
+
+    package static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field? {
+        guard draft.hasCertificates else { return nil }
+        draft.note(
+            "no server knows the authority's secret. Set \(secret.variable) to it yourself, or name"
+                + " your own authority again. Write names and lifetime again, if it had any",
+            at: [service.rawValue])
+        return .init(service.rawValue, line: [.init("authority", "managed")])
+    }
+}
+
+extension ManifestDraft {
+    fileprivate var hasCertificates: Bool {
+        members.values.contains { $0.container.hasCertificates }
+    }
+
+    /// Those that the manifest needs, and no server has.
+    var unknownSecrets: [SecretName] { hasCertificates ? [TLS.secret] : [] }
+}
+
+extension Desired {
+    package var tls: TLS? { components[TLS.self] }
+}
+
+extension Duration {
+    /// `30 days`, `12h`: from a minute to 90 days.
+    fileprivate init?(lifetime text: String) {
+        guard
+            let time = Duration(written: text) ?? (text.holds("day") ? Duration(days: text) : nil),
+            (.seconds(60)...TLS.longestLife).contains(time)
+        else { return nil }
+        self = time
+    }
+}
+
+extension TextRule {
+    fileprivate static let lifetime = TextRule(
+        expectation: "a time from 1m to 90 days, such as 30 days or 12h",
+        accepts: { Duration(lifetime: $0) != nil })
+}
