@@ -91,7 +91,7 @@ let package = Package(
         tests(of: "Import", ["Core", "TestCluster"]),
         tests(of: "Manifest", ["Core", "LibYAML"], resources: [.copy("Scenarios")]),
         tests(of: "Rendering", ["Core", "TestCluster"], resources: [.copy("Golden")]),
-        tests(of: "Planning", ["Core", "TestCluster"], excluding: ["Golden"]),
+        tests(of: "Planning", ["Core", "LibCrypto", "TestCluster"], excluding: ["Golden"]),
         tests(of: "RemoteCommands", ["Core"]),
         tests(of: "Observation", ["Core"], resources: [.copy("Fixtures")]),
         tests(of: "Execution", ["Core", "TestCluster"]),
@@ -113,7 +113,7 @@ let package = Package(
         .target(name: "TestProcesses", path: "Tests/TestProcesses", swiftSettings: strict),
         // Clusters as declared, and servers that match them, for tests.
         .target(
-            name: "TestCluster", dependencies: ["Core"], path: "Tests/TestCluster",
+            name: "TestCluster", dependencies: ["Core", "LibCrypto"], path: "Tests/TestCluster",
             swiftSettings: strict),
         // A real sshd for tests, and a way to it that can be cut.
         .target(

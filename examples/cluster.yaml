@@ -71,6 +71,7 @@ secrets:
   # Optional, but better: Patroni's REST API asks the user `patroni` for it before it changes something.
   # Without it the password is made from the superuser's: see docs/ports.md. Another one recreates every member.
   patroni:     { env: PATRONI_PASSWORD }
+  ca-key: { file: secrets/ca.key }                     # see tls
   mail-password: { env: MAIL_PASSWORD }
   backup-access-key: { env: BACKUP_ACCESS_KEY }
   backup-secret-key: { env: BACKUP_SECRET_KEY }
@@ -211,7 +212,7 @@ backups:
 haproxy:
   image: haproxy:3.0
   nodes: [db-1, db-2]
-  ports: { write: 5000, read: 5001, stats: 7000 }   # optional
+  ports: { write: 5000, read: 5001, stats: 7000, gateway: 8443 }   # optional; gateway: HTTPS for it, with tls
   exposeClients: false                              # optional; true: clients may come on every address
   exposeStats: false                                # optional; as postgres.exposePatroni
   maxConnections: 1000                              # optional
@@ -229,6 +230,19 @@ pooler:
   whenBusy: continue        # optional; what if a transaction does not end: continue, end its session, or wait
   environment: { TZ: UTC }                          # optional
   resources: { memory: 256MiB, cpus: 1 }            # optional
+
+# Optional. Certificates for all parts, which each apply renews in time. See docs/tls.md.
+tls:
+  # Or `authority: managed`, which is made from a secret called authority.
+  authority: { certificate: { file: ca.pem }, key: { secret: ca-key } }
+  clients: allow            # optional; require: nobody connects to the database without TLS
+  names: [db.shop.example]  # optional; by which clients call the database, besides the servers' addresses
+  lifetime: 90 days         # optional; no longer than that
+
+# Optional. Closes the cluster's ports to all but its servers and these. See docs/firewall.md.
+firewall:
+  clients: [198.51.100.0/24]    # who may connect to the database
+  monitoring: [10.0.9.5]        # optional; who may ask Patroni and HAProxy's statistics
 
 # Optional. The Supabase services. Matriarch knows their ports, their order, how they reach the database
 # and, by the names above, their secrets: `matriarch render` shows it all. What `environment` names wins.

@@ -125,7 +125,7 @@ import Testing
         names.formUnion(["superuser", "replication"])
         var secrets = Secrets()
         for name in names { secrets.values[name] = Secret("v4lue/of \(name) 0123456789abcdef") }
-        return secrets.completed(for: desired)
+        return secrets.withAuthority(for: desired).completed(for: desired)
     }
 
     /// With disks and settings as they are once all was made.

@@ -10,6 +10,9 @@ extension World {
         for node in observed.nodes.keys where !names.contains(node) { leave(node) }
         let new = desired.nodes.filter { observed.nodes[$0.name] == nil }
         observed.nodes.merge(Observed(empty: new).nodes) { old, _ in old }
+        for node in names where desired.components[Firewall.self] != nil {
+            if observed.firewall(on: node) == nil { observed.tellOfFirewall([], on: node) }
+        }
     }
 
     /// - Parameter changes: by the names of what they are about, several with blanks between.

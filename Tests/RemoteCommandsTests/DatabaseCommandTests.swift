@@ -7,7 +7,7 @@ import Testing
 struct DatabaseCommandTests {
     private let etcdctl =
         Prelude.text + "docker exec -e ETCDCTL_API=3 9ab etcdctl "
-        + "--endpoints=http://127.0.0.1:2379 --command-timeout=10s "
+        + "--endpoints=127.0.0.1:2379 --command-timeout=10s "
 
     @Test("whole command lines of etcd's member list, ids in hexadecimal")
     func etcd() throws {

@@ -119,7 +119,7 @@ struct HostileTextTests {
             path: "haproxy/\(hostile.fileName())", content: ResolvedText(hostile.text(upTo: 2000)),
             readers: [.haproxy])
         let etcdctl = [
-            "exec", "-e", "ETCDCTL_API=3", id, "etcdctl", "--endpoints=http://127.0.0.1:2379",
+            "exec", "-e", "ETCDCTL_API=3", id, "etcdctl", "--endpoints=127.0.0.1:2379",
             "--command-timeout=10s",
         ]
         let mine = [

@@ -17,8 +17,12 @@ extension Observed {
         matching desired: Desired, secrets: Secrets, leader: MemberName = "postgres-1"
     ) throws {
         self.init(empty: desired.nodes)
+        for node in desired.nodes where desired.components[Firewall.self] != nil {
+            tellOfFirewall([], on: node.name)
+        }
         let proposal = try Planner.propose(desired: desired, secrets: secrets, observed: self)
         place(proposal.blueprint)
+        try giveCertificatesAndRules(by: proposal)
         if let first = desired.nodes.first {
             write(PrepareDatabase().notes(proposal.blueprint), on: first.name)
         }
@@ -91,12 +95,36 @@ extension Observed {
         for (node, files) in blueprint.files { write(files, on: node) }
     }
 
-    private mutating func write(_ files: [FileSpec], on node: NodeName) {
+    /// As its steps for these leave the servers.
+    package mutating func giveCertificatesAndRules(by look: Look) throws {
+        for task in look.plan.steps.compactMap(\.action.task) {
+            if let task = task as? GiveCertificates {
+                write(
+                    try task.files(Facts(blueprint: look.blueprint, observed: self)), on: task.node)
+            }
+            guard let task = task as? LoadFirewall, let rules = task.rules else { continue }
+            write([rules.file(of: look.topology.desired)], on: task.node)
+            tellOfFirewall(["unit", "table", "intact"], on: task.node)
+        }
+    }
+
+    /// What a server with nft and systemd says, with the rules of its file.
+    package mutating func tellOfFirewall(_ words: [String], on node: NodeName) {
+        let rules = nodes[node]?.value.flatMap(FirewallRules.init(on:))
+        components[Firewall.service, default: [:]][node] = .known(
+            .object([
+                "found": .array((["nft", "systemd"] + words).map { .string($0) }),
+                "rules": rules.map { .string($0.json) } ?? .null,
+            ]))
+    }
+
+    package mutating func write(_ files: [FileSpec], on node: NodeName) {
         nodes[node] = nodes[node]?.map { shown in
             var shown = shown
             for file in files {
                 shown.files[file.path] = ObservedFile(file.content.reveal(), mode: file.mode)
             }
+            shown.certificates = HeldCertificates(on: shown)
             return shown
         }
     }

@@ -222,6 +222,18 @@ groups:
         for: 1h
         labels: { severity: critical }
         annotations: *CertificateEnds
+      - alert: FirewallNotLoaded
+        expr: matriarch_concern{kind="firewall"} > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations: &FirewallNotLoaded
+          summary: 'The firewall of {{ $labels.object }} is not loaded, or would not be after a reboot'
+          description: 'Whoever reaches the server then reaches the ports of the cluster.'
+      - alert: FirewallNotLoaded
+        expr: max_over_time(matriarch_concern{kind="firewall"}[4m]) == 2 and matriarch_concern{kind="firewall"} > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations: *FirewallNotLoaded
       - alert: ClocksDiffer
         expr: matriarch_concern{kind="clock"} > 0
         for: 10m

@@ -173,6 +173,7 @@ private struct NewDraft {
                     .init("superuser", line: [.init("env", "SUPERUSER_PASSWORD")]),
                     .init("replication", line: [.init("env", "REPLICATION_PASSWORD")]),
                     .init("patroni", line: [.init("env", "PATRONI_PASSWORD")]),
+                    .init("authority", line: [.init("env", "AUTHORITY_SECRET")]),
                 ]),
             .init("etcd", [.init("image", NewManifest.images.etcd), .init("members", etcd)]),
             .init("postgres", postgres),
@@ -183,6 +184,7 @@ private struct NewDraft {
                     .init(key: "nodes", value: .words(proxies)),
                     ports([("write", 5000), ("read", 5001), ("stats", 7000)]),
                 ].compactMap(\.self)),
+            .init("tls", line: [.init("authority", "managed")]),
         ])
     }
 }

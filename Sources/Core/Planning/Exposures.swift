@@ -30,8 +30,10 @@ enum Exposures {
                 && desired.refusesPlainConnections(.postgres(MemberName(address.service.rawValue)))
         }) {
             draft.advise(
-                "ALLOW_NOSSL: false has no effect yet, as Spilo takes any text for yes. To refuse"
-                    + " connections without TLS from now on: --accept close-ports")
+                (desired.tls?.isRequired == true
+                    ? "tls.clients: require has no effect yet, as a client may rely on the old way"
+                    : "ALLOW_NOSSL: false has no effect yet, as Spilo takes any text for yes")
+                    + ". To refuse connections without TLS from now on: --accept close-ports")
         }
         let exposures = exposures.filter { !$0.value.ports.isEmpty || $0.value.isWithoutPassword }
         guard !exposures.isEmpty else { return }

@@ -35,11 +35,12 @@ struct InitCommand: AsyncParsableCommand {
         Console.write(
             """
 
-            Choose its passwords, and keep them:
+            Choose its passwords and the secret that signs its certificates, and keep them:
 
               export SUPERUSER_PASSWORD=$(openssl rand -hex 24)
               export REPLICATION_PASSWORD=$(openssl rand -hex 24)
               export PATRONI_PASSWORD=$(openssl rand -hex 24)
+              export AUTHORITY_SECRET=$(openssl rand -hex 24)
 
             """, to: .errors)
         options.tellNext()

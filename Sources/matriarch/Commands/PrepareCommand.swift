@@ -30,8 +30,8 @@ struct PrepareCommand: AsyncParsableCommand {
 
     func run() async throws {
         let (keys, lookingKeys) = (try key.flatMap(Self.read), try lookKey.flatMap(Self.read))
-        try await operation.reach(asking: { desired, _ in
-            .prepared(ServerSetup(for: desired.project, keys: keys, lookingKeys: lookingKeys))
+        try await operation.reach(asking: { _, _ in
+            .prepared(ServerSetup(keys: keys, lookingKeys: lookingKeys))
         })
     }
 

@@ -41,11 +41,14 @@ extension ManifestDraft {
             .init("image", image(of: places)),
             .init(key: "nodes", value: .words(places.map(\.address.node.rawValue))),
         ]
-        if (write, read, stats) != (standard.writePort, standard.readPort, standard.statsPort) {
+        if (write, read, stats) != (standard.writePort, standard.readPort, standard.statsPort)
+            || seen.gateway != nil
+        {
             fields.append(
                 .init(
                     "ports",
-                    line: [.init("write", write), .init("read", read), .init("stats", stats)]))
+                    line: [.init("write", write), .init("read", read), .init("stats", stats)]
+                        + (seen.gateway.map { [.init("gateway", $0)] } ?? [])))
         }
         let hasPrivate = places.contains {
             known.node($0.address.node).flatMap(known.clientAddress) != nil

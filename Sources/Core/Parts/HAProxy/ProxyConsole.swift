@@ -19,9 +19,9 @@ struct ProxyConsole {
         """
     }
 
-    /// Has it take a file as it is now.
+    /// Has it take its certificate as that is now.
     func load(_ file: CertificateFile) -> String {
-        let what = "ssl \(file.hasKey ? "cert" : "ca-file") \(file.inside)"
+        let what = "ssl cert \(file.inside)"
         return """
             \(order)
             said=$({ echo 'set \(what) <<'; grep -v '^#' \(file.inside); echo; } | order &&

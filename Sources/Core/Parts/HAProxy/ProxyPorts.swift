@@ -3,6 +3,8 @@ struct ProxyPorts: Equatable {
     var write: UInt16?
     var read: UInt16?
     var stats: UInt16?
+    /// Of a file that Matriarch wrote.
+    var gateway: UInt16?
     var maxConnections: Int?
     /// Bytes that a replica may be behind.
     var maxLag: Int64?
@@ -55,6 +57,7 @@ struct ProxyPorts: Equatable {
             case .write where write == nil: write = port
             case .read where read == nil: read = port
             case .stats where stats == nil: stats = port
+            case nil where section.name == "gateway" && FileSpec.isSigned(text): gateway = port
             case .write, .read, .stats, nil: others.append(section.name)
             }
             if section.ports.contains(where: { $0 != port }) {

@@ -47,6 +47,8 @@ struct ProxyText {
 
               # New certificates come through it, from inside of this container.
               stats socket ipv4@127.0.0.1:\(proxy.console.port) level admin
+              # Its checks read the authorities at a reload alone.
+              description \(topology.encryption.mark(on: nil))
             """
     }
 

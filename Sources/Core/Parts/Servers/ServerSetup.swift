@@ -3,10 +3,9 @@ package struct ServerSetup: Hashable, Sendable {
     /// Who may log in as the user `matriarch`, and who as `matriarch-look`.
     var keys: [PublicKey]
     var lookingKeys: [PublicKey]
-    var project: Project
 
-    package init(for project: Project, keys: [PublicKey] = [], lookingKeys: [PublicKey] = []) {
-        (self.project, self.keys, self.lookingKeys) = (project, keys, lookingKeys)
+    package init(keys: [PublicKey] = [], lookingKeys: [PublicKey] = []) {
+        (self.keys, self.lookingKeys) = (keys, lookingKeys)
     }
 
     /// One row. `server_setup.sh` has `has_NAME`, which only reads, and `make_NAME`.
@@ -15,47 +14,44 @@ package struct ServerSetup: Hashable, Sendable {
         /// What its step does.
         var act: String
         var cause: String
+        /// As the script has it.
+        var word: String { name.replacing("-", with: "_") }
     }
 
     /// In the order of their steps.
     var needs: [Need] {
         var needs = [
             Need(
-                name: "tools", act: "install curl, nftables, iproute2 and sudo",
-                cause: "Matriarch looks and closes ports with these"),
+                name: "tools", act: "install",
+                cause: "it lacks one of curl, nftables, iproute2, sudo and ca-certificates"),
+            Need(name: "docker", act: "install", cause: "it has none with compose 2.8 or later"),
             Need(
-                name: "docker", act: "install docker and compose",
-                cause: "it has no docker with compose 2.8 or later"),
-            Need(
-                name: "restore", act: "let containers outlive dockerd",
+                name: "live-restore", act: "turn on",
                 cause: "a restart of docker would stop Postgres"),
             Need(
-                name: "boot", act: "start docker, now and at boot",
+                name: "boot", act: "start docker",
                 cause: "containers would not come back after a reboot"),
             Need(
-                name: "limits", act: "limit swapping, unwritten data and the journal",
-                cause: "Postgres would wait for the disk"),
+                name: "limits", act: "set",
+                cause: "swapping, unwritten data and the journal have none of ours"),
             Need(
-                name: "time", act: "follow a time server",
-                cause: "certificates and backups go by its clock"),
+                name: "clock", act: "follow a time server",
+                cause: "certificates and backups go by it"),
             Need(
-                name: "updates", act: "turn on security updates, but not for docker",
-                cause: "no update may restart Postgres by itself"),
-            Need(
-                name: "folder", act: "create \(project.directory)",
-                cause: "the project's files belong to root"),
+                name: "updates", act: "turn on",
+                cause: "security updates are to come by themselves, but never those of docker"),
         ]
         if !keys.isEmpty {
             needs.append(
                 Need(
-                    name: "user", act: "let \(Self.words(keys)) log in as matriarch, with sudo",
-                    cause: "--key names it"))
+                    name: "user", act: "admit as matriarch", cause: "with sudo: \(Self.words(keys))"
+                ))
         }
         if !lookingKeys.isEmpty {
             needs.append(
                 Need(
-                    name: "look", act: "let \(Self.words(lookingKeys)) look as matriarch-look",
-                    cause: "--look-key names it"))
+                    name: "viewer", act: "admit as matriarch-look",
+                    cause: "only to look: \(Self.words(lookingKeys))"))
         }
         return needs
     }
@@ -66,14 +62,13 @@ package struct ServerSetup: Hashable, Sendable {
 
     /// What a server says of itself.
     package struct Answer: Equatable, Sendable {
-        /// Names of needs, and `debian`, `root` or `systemd`.
+        /// Words of needs, and `debian`, `root` or `systemd`.
         var lacks: Set<String>
     }
 
     /// The script's functions, and what they work with.
-    func script() throws(UnquotableText) -> String {
+    var script: String {
         """
-        directory=\(try ShellWord.quote(project.directory))
         keys=\(ShellWord.quoted(keys.map(\.line).joined(separator: "\n")))
         looking=\(ShellWord.quoted(lookingKeys.map(\.line).joined(separator: "\n")))
         \(String(decoding: PackageResources.server_setup_sh, as: UTF8.self))
@@ -82,7 +77,7 @@ package struct ServerSetup: Hashable, Sendable {
     }
 
     func question(on node: NodeName) -> Question<Answer> {
-        let names = ["debian", "root", "systemd"] + needs.map(\.name)
+        let names = ["debian", "root", "systemd"] + needs.map(\.word)
         return Question(on: node, within: .seconds(60)) { output in
             let lines = String(decoding: output.prefix(4096), as: UTF8.self).split(separator: "\n")
             guard lines.last == "asked" else {
@@ -91,7 +86,7 @@ package struct ServerSetup: Hashable, Sendable {
             }
             return Answer(lacks: Set(lines.map(String.init)).intersection(names))
         } script: {
-            try script() + """
+            script + """
                 for need in \(names.joined(separator: " ")); do "has_$need" > /dev/null 2>&1 || echo "$need"; done
                 echo asked
 

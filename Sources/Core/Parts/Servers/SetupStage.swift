@@ -16,7 +16,7 @@ struct SetupStage: Stage {
             }
             guard isAllowed(on: node, lacks) else { continue }
             var last: [StepID] = []
-            for need in setup.needs where lacks.contains(need.name) {
+            for need in setup.needs where lacks.contains(need.word) {
                 last = [
                     draft.add(
                         "prepare-\(need.name):\(node)",
@@ -54,21 +54,21 @@ struct SetUpServer: Action.Task {
     var need: ServerSetup.Need
     var setup: ServerSetup
 
-    var json: JSONValue { .term("server", verb: "prepare_\(need.name)", node: node) }
+    var json: JSONValue { .term("server", verb: "prepare_\(need.word)", node: node) }
 
     func traits(in topology: Topology) -> Traits {
-        Traits(words: Words(.change, "server", on: node, need.act))
+        Traits(words: Words(.change, need.name, on: node, need.act))
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {
         // No service that it starts may keep the lock.
         let script =
-            try setup.script() + """
+            setup.script + """
                 exec 8>&- < /dev/null
-                make_\(need.name)
-                has_\(need.name) > /dev/null || { echo "it is done, and had no effect" >&2; exit 1; }
+                make_\(need.word)
+                has_\(need.word) > /dev/null || { echo "it is done, and had no effect" >&2; exit 1; }
 
                 """
-        return [.command(need.act, script, limit: Self.limit, on: node)]
+        return [.command("\(need.name): \(need.act)", script, limit: Self.limit, on: node)]
     }
 }

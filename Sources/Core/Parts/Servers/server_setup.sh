@@ -71,8 +71,8 @@ make_docker() {
 
 settings=/etc/docker/daemon.json
 # Who has said no means it.
-has_restore() { grep -q '"live-restore"' $settings; }
-make_restore() {
+has_live_restore() { grep -q '"live-restore"' $settings; }
+make_live_restore() {
     mkdir -p /etc/docker
     if [ -e $settings ] && grep -q '"' $settings; then
         sed '0,/{/s//{\n  "live-restore": true,/' $settings
@@ -111,14 +111,14 @@ make_limits() {
     put /etc/systemd/journald.conf.d/matriarch.conf "$journal"
 }
 
-has_time() {
+has_clock() {
     has_systemd || return 0
     for name in systemd-timesyncd chrony ntpsec ntp openntpd; do
         ! systemctl is-enabled $name || return 0
     done
     return 1
 }
-make_time() {
+make_clock() {
     get systemd-timesyncd
     systemctl enable -q --now systemd-timesyncd
 }
@@ -140,9 +140,6 @@ make_updates() {
     put /etc/needrestart/conf.d/matriarch.conf "$restarts"
     get unattended-upgrades
 }
-
-has_folder() { [ -d "$directory" ]; }
-make_folder() { mkdir -p "$directory"; }
 
 # lets USER OPTIONS KEYS
 lets() {
@@ -172,11 +169,11 @@ view='#!/bin/sh
 uptime
 df -h -x tmpfs -x devtmpfs -x overlay
 docker ps -a --filter label=com.docker.compose.project --format "table {{.Names}}\t{{.Image}}\t{{.Status}}"'
-has_look() {
+has_viewer() {
     [ -e /etc/sudoers.d/matriarch-look ] && [ "$(cat $viewer)" = "$view" ] &&
         lets matriarch-look "$forced" "$looking"
 }
-make_look() {
+make_viewer() {
     get procps
     printf '%s\n' "$view" > $viewer
     chmod 755 $viewer

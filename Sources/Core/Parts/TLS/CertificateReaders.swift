@@ -23,7 +23,8 @@ struct CertificateReaders {
                 FileReader(service: $0, load: ["python3", "-I", "-c", Self.patroni, file.inside])
             }.filter { _ in file == .server }
         case .haproxy:
-            if file.hasKey { (spec.mode, spec.owner) = (0o400, "99:99") }
+            guard file.hasKey else { break }
+            (spec.mode, spec.owner) = (0o400, "99:99")
             let load = desired.haproxy?.console.load(file) ?? ":"
             spec.readers = [FileReader(service: HAProxy.service, load: ["sh", "-c", load])]
         case .pooler:

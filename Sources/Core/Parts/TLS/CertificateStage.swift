@@ -76,14 +76,19 @@ struct CertificateStage: Stage {
     func end() {
         guard situation.desired.tls != nil, draft.blockers.isEmpty else { return }
         guard isChanging, isInUse else { return tellOfFormer() }
+        // Nothing is reloaded then, so HAProxy would refuse the members.
+        guard !situation.health.isFailsafeActive else {
+            return draft.wait(for: TLS.service, "the new authority signs once etcd is back")
+        }
         var last = draft.beforeNextMember + draft.reloads + draft.services
         for (name, shown) in servers {
             guard let fault = fault(name, shown) else { continue }
             last = [give(.issue, to: name, [.topology(fault.text(on: name))], after: last)]
         }
         draft.advise(
-            "applications that check the certificate have to trust the new authority first: matriarch"
-                + " authority --declared prints both")
+            "the manifest has another authority than the servers. If you did not mean that, correct its"
+                + " secret. Otherwise applications that check the certificate have to trust it first:"
+                + " matriarch authority --declared prints both")
     }
 
     private func causesToTrust(_ name: NodeName, _ shown: ObservedNode) -> [Cause] {
@@ -95,7 +100,7 @@ struct CertificateStage: Stage {
         let signers = shown.certificates?.signers ?? []
         guard !signers.isEmpty else { return [.missing("\(name) trusts no authority yet")] }
         if Set(signers) != Set(wanted) {
-            let text = encryption.endsFormer ? "no longer the former one" : "the new authority, too"
+            let text = encryption.endsFormer ? "the new authority alone" : "the new authority, too"
             return [.topology("\(name) is to trust \(text)")]
         }
         let wrong = files.first { !Set(trusted[$0.path] ?? []).isSuperset(of: wanted) }
@@ -109,15 +114,19 @@ struct CertificateStage: Stage {
             member.node == node && situation.container(of: member.name)?.hasCertificates == true
         }
         let proxies = (situation.desired.haproxy?.nodes ?? []).filter { situation.node($0) != nil }
+        let isFirst = verb == .issue && situation.node(node)?.certificates == nil
         let task = GiveCertificates(
-            verb: verb, node: node, authority: encryption.authority,
+            verb: verb, node: node, authority: encryption.authority, isFirst: isFirst,
             members: verb == .issue ? members.map(\.name).sorted() : [], proxies: proxies)
-        let isFirst = situation.node(node)?.certificates?.own.isEmpty != false
+        // One step asks for all.
+        let asks =
+            (isChanging || encryption.endsFormer && hasFormer)
+            && !draft.steps.contains { $0.hazards.contains(.authority) }
         return draft.add(
             "\(verb.rawValue):\(node)", .task(task),
-            because: isFirst && verb == .issue ? [.missing("\(node) has none yet")] : causes,
-            after: after, done: .commandSucceeded, limit: GiveCertificates.limit,
-            hazards: isChanging || encryption.endsFormer && hasFormer ? [.authority] : [])
+            because: isFirst ? [.missing("\(node) has none yet")] : causes, after: after,
+            done: .commandSucceeded, limit: GiveCertificates.limit,
+            hazards: asks ? [.authority] : [])
     }
 
     private var hasFormer: Bool { servers.contains { $1.certificates?.signers.count ?? 0 > 1 } }

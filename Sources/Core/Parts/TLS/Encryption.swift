@@ -38,9 +38,11 @@ extension Encryption {
         }
     }
 
-    /// For containers that read the authorities at their start alone: they are made anew when this changes.
-    func mark(on node: NodeName) -> String {
-        let marks = (signers[node] ?? []).map { $0.prefix(8) }
+    /// For whoever reads the authorities at its start alone: it is recreated or reloaded when this changes.
+    /// - Parameter node: `nil`: all of them.
+    func mark(on node: NodeName?) -> String {
+        let keys = signers.filter { node == nil || $0.key == node }.values.joined()
+        let marks = Set(keys).sorted().map { $0.prefix(8) }
         return "authority " + (marks.isEmpty ? "to come" : marks.joined(separator: " and "))
     }
 }

@@ -20,6 +20,8 @@ struct GiveCertificates: Action.Task {
     var node: NodeName
     /// Its key, for a review; `nil`: the plan is made without secrets.
     var authority: String?
+    /// The server has none yet.
+    var isFirst = false
     /// Those whose Patroni closes its port for a moment by this.
     var members: [MemberName] = []
     /// Servers with an HAProxy that would take this for a failure.
@@ -38,10 +40,23 @@ struct GiveCertificates: Action.Task {
             case .trust: "trust the authority"
             case .checkMembers: "check the leader's from now on"
             }
-        return Traits(reads: [.node(node)], words: Words(.change, "certificates", on: node, words))
+        return Traits(
+            reads: [.node(node)],
+            words: Words(isFirst ? .add : .change, "certificates", on: node, words))
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {
+        let containers = facts.observed.nodes[node]?.value?.containers ?? []
+        let running = containers.filter { $0.state == .running }.map { ($0.service, $0.id) }
+        var command = try Command.load(
+            try files(facts), of: TLS.service,
+            containers: Dictionary(running) { first, _ in first },
+            in: facts.project)
+        (command.summary, command.script.limit) = ("load the certificates", Self.limit)
+        return [.command(command, on: node)]
+    }
+
+    func files(_ facts: Facts) throws -> [FileSpec] {
         let server = facts.observed.server(node)
         guard let shown = server.value else { throw MissingFact(server.reason ?? "") }
         guard let authority = try Authority(of: facts.topology.desired, facts.blueprint.secrets)
@@ -53,14 +68,8 @@ struct GiveCertificates: Action.Task {
             $0 != .ofMembers || verb == .checkMembers
                 || facts.topology.encryption.plainMembers.isEmpty
         }
-        var files = wanted.compactMap { file in texts[file.content].map { readers.spec(file, $0) } }
-        files.insert(Self.enclosure(of: wanted), at: 0)
-        var command = try Command.load(
-            files, of: TLS.service,
-            containers: Dictionary(running.map { ($0.service, $0.id) }) { first, _ in first },
-            in: facts.project)
-        (command.summary, command.script.limit) = ("load the certificates", Self.limit)
-        return [.command(command, on: node)]
+        return [Self.enclosure(of: wanted)]
+            + wanted.compactMap { file in texts[file.content].map { readers.spec(file, $0) } }
     }
 
     private func texts(

@@ -88,7 +88,13 @@ package struct TLS: DeclaredPart {
             "no server knows the authority's secret. Set \(secret.variable) to it yourself, or name"
                 + " your own authority again. Write names and lifetime again, if it had any",
             at: [service.rawValue])
-        return .init(service.rawValue, line: [.init("authority", "managed")])
+        let isRequired = draft.members.values.allSatisfy {
+            $0.container.variable(PlainConnections.variable)?.matches("") == true
+        }
+        return .init(
+            service.rawValue,
+            line: [.init("authority", "managed")]
+                + (isRequired ? [.init("clients", "require")] : []))
     }
 }
 

@@ -160,8 +160,12 @@ struct FileDifference {
 
     func change(_ file: FileSpec, _ shown: ObservedFile?) -> Change? {
         if let change = Self.change(file.path, mode: file.mode, shown) { return change }
-        guard let shown, file.comparison != .presence else { return nil }
         let wanted = file.content.reveal()
+        // A new etcd would look for its peers without TLS.
+        guard let shown,
+            file.comparison != .presence
+                || wanted.holds("https://") && shown.content.reveal()?.holds("http://") == true
+        else { return nil }
         let isSame =
             shown.content.reveal().map {
                 $0 == wanted || FileSpec.meaning(of: $0) == FileSpec.meaning(of: wanted)

@@ -1,0 +1,25 @@
+apiVersion: matriarch/v1
+kind: Cluster
+name: orders
+nodes:
+  a: { address: 192.0.2.1 }
+  b: { address: 192.0.2.2 }
+  c: { address: 192.0.2.3 }
+  d: { address: web.example }
+etcd:
+  image: quay.io/coreos/etcd:v3.5.16
+  members:
+    etcd-1: { node: a }
+    etcd-2: { node: b }
+    etcd-3: { node: c }
+secrets:
+  superuser: { env: SUPERUSER }
+  replication: { env: REPLICATION }
+postgres:
+  image: ghcr.io/zalando/spilo-17:4.0-p3
+  database: orders
+  replicas: 2
+services:
+  web: { image: "web:1", node: d }
+firewall:
+  clients: [10.0.0.0/8, "fd00::/8", 192.0.2.7, app.example, 10.0.0.0/33, 010.0.0.1, "10.0.0.1 accept", "fd00:::1"]

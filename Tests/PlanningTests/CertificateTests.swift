@@ -1,0 +1,229 @@
+import Foundation
+import LibCrypto
+import TestCluster
+import TestProcesses
+import Testing
+
+@testable import Core
+
+@Suite("Certificates")
+struct CertificateTests {
+    private static let own = "{ certificate: { file: ca.pem }, key: { secret: ca-key } }"
+
+    /// Servers whose clocks are right, so that openssl can judge what they get.
+    private func world(_ authority: String = "managed") throws -> World {
+        let secret = authority == "managed" ? "authority" : "ca-key"
+        let text =
+            try Scenario.text(of: "cluster").replacing(
+                "secrets: {", with: "secrets: { \(secret): { env: C },")
+            + "tls: { authority: \(authority), names: [db.shop.example, \"fd00::1\"] }\n"
+        var world = World(
+            try #require(ManifestDecoder.decode(Array(text.utf8), file: "manifest").clusters.first))
+        if authority == "managed" {
+            world.secrets.values["authority"] = Secret("s3cret-of-the-authority-0123456789")
+        }
+        world.secrets = world.secrets.withAuthority(for: world.desired)
+        world.observed = Observed(empty: world.desired.nodes)
+        for node in world.desired.nodes {
+            world.change(node.name) { (shown: inout ObservedNode) in
+                shown.clock = Int64(Date().timeIntervalSince1970)
+            }
+        }
+        return world
+    }
+
+    private func plan(_ world: World, accepting accepted: Set<Hazard> = []) throws -> Look {
+        try Planner.propose(
+            desired: world.desired, secrets: world.secrets, observed: world.observed,
+            options: PlanOptions(accepting: accepted))
+    }
+
+    private func give(_ world: inout World, accepting accepted: Set<Hazard> = []) throws {
+        try world.observed.giveCertificatesAndRules(by: try plan(world, accepting: accepted))
+    }
+
+    /// Whether openssl takes a file of node-1 by what node-2 trusts.
+    private func verifies(
+        _ file: CertificateFile, in world: World, _ options: String...
+    ) throws -> Bool {
+        let script = #"""
+            cd "$(mktemp -d)" && trap 'rm -r "$PWD"' EXIT
+            printf %s "$TRUSTED" > trusted; printf %s "$OWN" > own
+            openssl verify -x509_strict -CAfile trusted -untrusted own "$@" own
+            """#
+        let variables = [
+            "TRUSTED": world.observed.nodes["node-2"]?.value?.text(of: .authorities) ?? "",
+            "OWN": world.observed.nodes["node-1"]?.value?.text(of: file) ?? "",
+            "PATH": "/usr/bin:/bin",
+        ]
+        return try Running(["sh", "-c", script, "sh"] + options, environment: variables).end()
+            .status == 0
+    }
+
+    @Test("openssl must take a server's for its names alone, and none for the other one's job")
+    func purposes() throws {
+        var world = try world()
+        try give(&world)
+        for name in ["db.shop.example", "localhost", "haproxy"] {
+            #expect(
+                try verifies(.server, in: world, "-purpose", "sslserver", "-verify_hostname", name))
+        }
+        for address in ["10.0.0.11", "10.0.0.13", "fd00::1"] {
+            #expect(try verifies(.server, in: world, "-verify_ip", address))
+        }
+        #expect(try !verifies(.server, in: world, "-verify_ip", "10.0.0.14"))
+        #expect(try !verifies(.server, in: world, "-purpose", "sslclient"))
+        #expect(try verifies(.client, in: world, "-purpose", "sslclient"))
+        #expect(try !verifies(.client, in: world, "-purpose", "sslserver"))
+        let held = try #require(world.observed.nodes["node-1"]?.value?.certificates)
+        #expect(held.own.values.allSatisfy { $0.ends - $0.begins == 90 * 86_400 })
+        #expect(try !plan(world).plan.steps.contains { $0.action.task is GiveCertificates })
+    }
+
+    @Test("an authority below another one must sign, and etcd must trust it alone")
+    func intermediate() throws {
+        var world = try world(Self.own)
+        let authority = OwnAuthority("of a cluster", below: OwnAuthority("of a company"))
+        world.secrets = world.secrets.withAuthority(authority, for: world.desired)
+        try give(&world)
+        let node = try #require(world.observed.nodes["node-1"]?.value)
+        #expect(node.certificates(in: .authorities).count == 2)
+        #expect(node.certificates(in: .signers).count == 1)
+        #expect(node.certificates(in: .server).count == 2)
+        #expect(try !plan(world).plan.steps.contains { $0.action.task is GiveCertificates })
+        let key = authority.key.split(separator: "\n")[1]
+        #expect(node.files.values.allSatisfy { $0.content.reveal()?.contains(key) == false })
+    }
+
+    @Test("no plan, saved observation or script may have a key")
+    func keysStayHidden() throws {
+        var world = try world()
+        let look = try plan(world)
+        let step = try #require(look.plan.steps.first { $0.action.task is GiveCertificates })
+        let effects = try ActionEffects(look.blueprint).effects(
+            of: step.action, seeing: world.observed)
+        guard case .command(let command, _)? = effects.first,
+            case .sensitive(let input) = command.script.input
+        else { throw MissingFact("its keys are no secret") }
+        #expect(input.reveal().contains("PRIVATE KEY"))
+        try give(&world)
+        let saved = try SavedObservation(cluster: "crm", key: "00", observed: world.observed).json()
+        let told = PlanReport(look.plan, in: look.topology, observed: look.observed).json.prettyText
+        for text in [saved, told, command.script.text, "\(effects)", "\(world.observed)"] {
+            #expect(!text.contains("PRIVATE KEY") && !text.contains("s3cret"))
+        }
+        world.observed = try SavedObservation(json: saved).observed
+        #expect(try !plan(world).plan.steps.contains { $0.action.task is GiveCertificates })
+    }
+
+    @Test("a former authority must count until its end is accepted, and then no more")
+    func change() throws {
+        var world = try world()
+        try give(&world)
+        world.secrets.values["authority"] = Secret("s3cret-of-another-authority-0123456789")
+        #expect(try plan(world).plan.hazards == [.authority])
+        // Accepted for the change, which has to be done first.
+        try give(&world, accepting: [.authority])
+        #expect(world.observed.nodes["node-1"]?.value?.certificates?.signers.count == 2)
+        #expect(try plan(world).plan.hazards == [])
+        try give(&world, accepting: [.authority])
+        #expect(world.observed.nodes["node-1"]?.value?.certificates?.signers.count == 1)
+        #expect(try verifies(.server, in: world))
+    }
+
+    @Test("an authority that one server trusts must reach no other one, and no application (S14)")
+    func lyingServer() throws {
+        var world = try world()
+        try give(&world)
+        let stranger = OwnAuthority("of a stranger").pem
+        let files = [CertificateFile.signers, .authorities].map { file in
+            let text = world.observed.nodes["node-1"]?.value?.text(of: file) ?? ""
+            return FileSpec(path: file.path, content: ResolvedText(text + stranger))
+        }
+        world.observed.write(files, on: "node-1")
+        world.observed.nodes["node-2"] = Observed(empty: world.desired.nodes).nodes["node-2"]
+        world.change("node-2") { (shown: inout ObservedNode) in
+            shown.clock = Int64(Date().timeIntervalSince1970)
+        }
+        try give(&world)
+        #expect(world.observed.nodes["node-2"]?.value?.certificates?.signers.count == 1)
+        #expect(try X509Certificate.all(in: world.observed.authorities(with: nil)).count == 1)
+    }
+
+    @Test("a server must get no certificate for the future by its own clock (S14)")
+    func lyingClock() throws {
+        var world = try world()
+        world.change("node-1") { (shown: inout ObservedNode) in shown.clock? += 400 * 86_400 }
+        #expect(
+            throws: MissingFact(
+                "the clock of node-1 differs from the others by a day or more: set it, then try again"
+            )
+        ) { try give(&world) }
+    }
+
+    @Test("a file that is cut off or changed anywhere must be read, or count as missing")
+    func damaged() throws {
+        var world = try world()
+        try give(&world)
+        var node = try #require(world.observed.nodes["node-1"]?.value)
+        let path = CertificateFile.server.path
+        let (whole, held) = (
+            Array((node.text(of: .server) ?? "").utf8), node.certificates?.own[path]
+        )
+        for place in stride(from: 0, to: whole.count, by: 7) {
+            var changed = whole
+            changed[place] = changed[place] == 0x41 ? 0x42 : 0x41
+            for bytes in [Array(whole[..<place]), changed] {
+                node.files[path] = ObservedFile(String(decoding: bytes, as: UTF8.self), mode: 0o400)
+                let read = HeldCertificates(on: node)?.own[path]
+                #expect(read?.signer == nil || read == held, "at \(place)")
+            }
+        }
+    }
+
+    @Test("secrets that make no authority must be told with what is expected")
+    func wrongSecrets() throws {
+        func problem(_ authority: String, _ values: [SecretName: String]) throws -> String? {
+            var world = try world(authority)
+            world.secrets.values.merge(values.mapValues(Secret.init)) { $1 }
+            do { _ = try plan(world) } catch { return "\(error)" }
+            return nil
+        }
+        let advice = "expected a long one of its own, such as from openssl rand -hex 24"
+        #expect(
+            try problem("managed", ["authority": "short"])
+                == "the secret authority has less than 32 bytes; \(advice)")
+        #expect(
+            try problem("managed", ["authority": "s3cret-super"])
+                == "the secret authority is the same as superuser, which the servers know; \(advice)"
+        )
+        let (root, leaf) = (OwnAuthority("root"), OwnAuthority("leaf", maySign: false))
+        let below = OwnAuthority("below", below: root)
+        let cases = [
+            (
+                root.pem, root.pem,
+                "the secret ca-key is not the authority's key; expected an RSA or ECDSA key in PEM, without a passphrase"
+            ),
+            (root.key, "text", "ca.pem has no certificate; expected the authority's, in PEM"),
+            (
+                root.key, below.pem,
+                "ca.pem does not begin with the certificate of the key ca-key; expected both of one authority"
+            ),
+            (
+                leaf.key, leaf.pem,
+                "ca.pem may not sign other certificates; expected one with basicConstraints CA:TRUE"
+            ),
+            (
+                below.key, below.pem.replacing(root.pem, with: ""),
+                "ca.pem lacks who has signed it; expected each certificate above it, up to the root"
+            ),
+        ]
+        for (key, pem, text) in cases {
+            #expect(try problem(Self.own, ["ca-key": key, TLS.certificateSecret: pem]) == text)
+        }
+        // As Windows saves them.
+        let saved = [root.key, root.pem].map { "\u{feff}" + $0.replacing("\n", with: "\r\n") }
+        #expect(
+            try problem(Self.own, ["ca-key": saved[0], TLS.certificateSecret: saved[1]]) == nil)
+    }
+}

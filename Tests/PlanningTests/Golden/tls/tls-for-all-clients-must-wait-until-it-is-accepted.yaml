@@ -1,0 +1,7 @@
+from: bases/with-tls
+manifest: { tls: { clients: require } }
+plan:
+---
+command: apply --accept close-ports
+plan:
+only: [recreate]
