@@ -53,7 +53,11 @@ package struct Firewall: DeclaredPart {
 
 extension TextRule {
     static let network = TextRule(
-        expectation: "an IP address, or a network such as 198.51.100.0/24", maximumLength: 49,
+        expectation: "an IP address, or a network such as 198.51.100.0/24",
+        pattern:
+            "^(((25[0-5]|(2[0-4]|1[0-9]|[1-9])?[0-9])(\\.(?=[0-9])|(?=/|$))){4}(/(3[0-2]|[12]?[0-9]))?"
+            + "|[0-9A-Fa-f]{0,4}(:[0-9A-Fa-f.]*){2,8}(/(12[0-8]|(1[01]|[1-9])?[0-9]))?)$",
+        maximumLength: 49,
         accepts: { text in
             let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(
                 String.init)
@@ -62,6 +66,7 @@ extension TextRule {
             let isPlain =
                 bits == 128
                 ? TextRule.address.isMet(by: parts[0]) && parts[0].numbersOfIPv6 != nil
+                    && !parts[0].holds(":::")
                 : parts[0].isAddressLiteral
                     && parts[0].split(separator: ".").allSatisfy {
                         UInt8($0)?.description == "\($0)"

@@ -34,7 +34,7 @@ package struct TLS: DeclaredPart {
             "clients", .words(["allow", "require"]), default: "allow",
             "Whether clients of the database may use TLS, or have to."),
         Key(
-            "names", .list(of: .text(.address), atLeast: 0),
+            "names", .list(of: .text(.host), atLeast: 0),
             "Host names and addresses by which clients call the database, besides the servers' own."
         ),
         Key(
@@ -66,7 +66,9 @@ package struct TLS: DeclaredPart {
         }
         isRequired = view["clients"].text == "require"
         names = view["names"].texts
-        lifetime = view["lifetime"].text.flatMap(Duration.init(lifetime:)) ?? lifetime
+        lifetime =
+            view["lifetime"].duration ?? view["lifetime"].text.flatMap(Duration.init(days:))
+            ?? lifetime
     }
 
     package var secretNames: Set<SecretName> {
@@ -111,19 +113,15 @@ extension Desired {
     package var tls: TLS? { components[TLS.self] }
 }
 
-extension Duration {
-    /// `30 days`, `12h`: from a minute to 90 days.
-    fileprivate init?(lifetime text: String) {
-        guard
-            let time = Duration(written: text) ?? (text.holds("day") ? Duration(days: text) : nil),
-            (.seconds(60)...TLS.longestLife).contains(time)
-        else { return nil }
-        self = time
-    }
-}
-
 extension TextRule {
+    fileprivate static let host = {
+        var rule = address
+        rule.hint = { $0.contains(":") ? "write it without a port and without brackets" : nil }
+        return rule
+    }()
+
     fileprivate static let lifetime = TextRule(
-        expectation: "a time from 1m to 90 days, such as 30 days or 12h",
-        accepts: { Duration(lifetime: $0) != nil })
+        expectation: "days up to 90, or hours or minutes up to 999, such as 30 days or 12h",
+        pattern: "^(([1-9]|[1-8][0-9]|90) days?|[1-9][0-9]{0,2}[hm])$",
+        accepts: { $0.wholeMatch(of: /([1-9]|[1-8][0-9]|90) days?|[1-9][0-9]{0,2}[hm]/) != nil })
 }

@@ -1,5 +1,6 @@
 # The certificates were made at 02:46:40 on the first day of 1970, and are an hour older.
 applied: { secrets: { authority: { env: C } }, tls: { authority: managed } }
-plan:
-status:
+plan: nothing
+status: |
+  tls         the next certificate ends at 1970-04-01T01:46:40Z, in 89 days
 only: [tls]

@@ -1,17 +1,47 @@
 # A second before the 60th day.
 from: bases/with-tls
 seen: { node-1 node-2 node-3: { clock: 5190399 } }
-plan:
+plan: nothing
 ---
 seen: { node-1 node-2 node-3: { clock: 5190400 } }
-plan:
-details:
-concerns:
+plan: |
+  [] -> #1 issue-certificates:node-2, the certificate of node-2 ends at 1970-04-01T01:46:40Z
+  [1] -> #2 issue-certificates:node-3, the certificate of node-3 ends at 1970-04-01T01:46:40Z
+  [2] -> #3 issue-certificates:node-1, the certificate of node-1 ends at 1970-04-01T01:46:40Z
+details: |
+  issue-certificates:node-2
+    does tls issue_certificates authority=ec480d1f0a3200fd7659b11cbdca4cfd node=node-2
+    while HAProxy waits for Patroni's port on node-1
+    while HAProxy waits for Patroni's port on node-2
+    while HAProxy waits for Patroni's port on node-3
+    until command_succeeded
+  issue-certificates:node-3
+    does tls issue_certificates authority=ec480d1f0a3200fd7659b11cbdca4cfd node=node-3
+    while HAProxy waits for Patroni's port on node-1
+    while HAProxy waits for Patroni's port on node-2
+    while HAProxy waits for Patroni's port on node-3
+    until command_succeeded
+  issue-certificates:node-1
+    does tls issue_certificates authority=ec480d1f0a3200fd7659b11cbdca4cfd node=node-1
+    while HAProxy waits for Patroni's port on node-1
+    while HAProxy waits for Patroni's port on node-2
+    while HAProxy waits for Patroni's port on node-3
+    until command_succeeded
+concerns: |
+  exit 0
 ---
 # Day 68.
 seen: { node-1 node-2 node-3: { clock: 5881600 } }
-concerns:
+concerns: |
+  exit 0
+  warning certificate node-1: the certificate of node-1 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
+  warning certificate node-2: the certificate of node-2 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
+  warning certificate node-3: the certificate of node-3 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
 ---
 # Day 82.
 seen: { node-1 node-2 node-3: { clock: 7091200 } }
-concerns:
+concerns: |
+  exit 1
+  critical certificate node-1: the certificate of node-1 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
+  critical certificate node-2: the certificate of node-2 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
+  critical certificate node-3: the certificate of node-3 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply

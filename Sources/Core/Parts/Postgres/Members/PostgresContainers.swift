@@ -14,8 +14,12 @@ extension ContainerBuilder {
         var environment = defaults(image: image)
         let declared = postgres.environment(of: member.pin)
         environment.merge(resolve(declared, for: service.rawValue, on: member.node)) { $1 }
-        SpiloSwitches.translate(
-            &environment, takesPlain: topology.exposures[member.address]?.takesPlain == true)
+        let takesPlain = topology.exposures[member.address]?.takesPlain == true
+        SpiloSwitches.translate(&environment, takesPlain: takesPlain)
+        // As it runs, until the change is accepted.
+        if takesPlain, desired.tls?.isRequired == true {
+            environment[PlainConnections.variable] = DeclaredText("true")
+        }
         environment.merge([
             "SCOPE": DeclaredText(desired.name.rawValue),
             "ETCD3_HOSTS": DeclaredText(etcd),
