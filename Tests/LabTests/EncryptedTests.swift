@@ -93,13 +93,46 @@ extension LabTests {
             #expect(verified.status == 0, "\(verified.text)")
         }
 
+        @Test(
+            "an apply that is killed again and again on the way to TLS must lose no row, and get there"
+        )
+        func killed() throws {
+            try Lab.lab("up", "three")
+            try Lab.lab("reset", "three")
+            try Matriarch.apply(try Self.plain())
+            let (manifest, writer) = (try Self.plain().withTLS(), try Writer())
+            for moment in [
+                "etcd-.: tell its peers", "etcd-.: recreate on", "postgres-.: recreate",
+                "haproxy: reload",
+                "switch over", "check the leader's", "etcd-.: recreate",
+            ] {
+                let begins = DispatchSemaphore(value: 0)
+                let child = try Matriarch.start(["apply", try manifest.write(), "--yes"]) { line in
+                    if line.range(of: " act +.*\(moment)", options: .regularExpression) != nil {
+                        begins.signal()
+                    }
+                }
+                while child.isRunning, begins.wait(timeout: .now() + 0.2) == .timedOut {}
+                let isKilled = child.isRunning
+                Thread.sleep(forTimeInterval: 0.2)
+                if isKilled { child.kill() }
+                let outcome = child.wait()
+                #expect(isKilled || outcome.status == 0, "\(moment): \(outcome.text)")
+                print("measured: at \(moment): \(isKilled ? "killed" : "done")")
+            }
+            try Matriarch.apply(manifest)
+            let result = try writer.stop()
+            print("measured: \(result.line)")
+            #expect(result.lost == 0)
+        }
+
         @Test("etcd and Patroni refuse whoever has no certificate of a client")
         func strangers() throws {
             _ = try Self.encrypted()
             func curl(_ words: String) throws -> String {
                 try Lab.ssh(
                     "node-1",
-                    "cd /opt/lab; curl -s -m 5 -o /dev/null -w '%{http_code}' --cacert trust/authority.crt"
+                    "cd /opt/lab; curl -s --http1.1 -m 5 -o /dev/null -w '%{http_code}' --cacert trust/authority.crt"
                         + " \(words) || :")
             }
             for port in [2379, 2380] {
@@ -145,7 +178,7 @@ extension LabTests {
             try Self.trust(manifest, Self.other)
             try Lab.ssh("node-1", "cp /opt/lab/tls/client.pem /tmp/former.pem")
             let ask =
-                "curl -sk -m 5 -o /dev/null -w '%{http_code}' --cert /tmp/former.pem https://172.30.0.12:2379/version || :"
+                "curl -sk --http1.1 -m 5 -o /dev/null -w '%{http_code}' --cert /tmp/former.pem https://172.30.0.12:2379/version || :"
             try Self.withoutFailure("another authority") {
                 for answer in ["200", "000"] {
                     let outcome = try apply(Self.other, "--accept", "authority")

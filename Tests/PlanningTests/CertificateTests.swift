@@ -150,6 +150,40 @@ struct CertificateTests {
         #expect(try X509Certificate.all(in: world.observed.authorities(with: nil)).count == 1)
     }
 
+    /// etcd and HAProxy kept the old one, and would have refused everybody on its last day.
+    @Test("a new certificate of the same authority must reach whoever reads it at its start")
+    func renewedAuthority() throws {
+        var world = try world(Self.own)
+        let first = try plan(world)
+        try give(&world)
+        world.observed.place(first.blueprint)
+        let mark = first.topology.encryption.mark(on: "node-1")
+        #expect(
+            Topology(placing: world.desired, asSeenIn: world.observed).encryption.mark(on: "node-1")
+                == mark)
+        world.secrets = world.secrets.withAuthority(
+            OwnAuthority("of a test", until: 4_100_000_000), for: world.desired)
+        let look = try plan(world)
+        #expect(look.topology.encryption.mark(on: "node-1") != mark)
+        #expect(look.plan.hazards == [])
+        try give(&world)
+        #expect(world.observed.nodes["node-1"]?.value?.certificates?.authorityEnds == 4_100_000_000)
+    }
+
+    /// Patroni would have refused etcd at the old address, and clients the database.
+    @Test("a server that gets another address must keep the old one in its certificate meanwhile")
+    func otherAddress() throws {
+        var world = try world()
+        let first = try plan(world)
+        try give(&world)
+        world.observed.place(first.blueprint)
+        world.desired.nodes[0].address = "10.0.1.11"
+        try give(&world)
+        for address in ["10.0.0.11", "10.0.1.11"] {
+            #expect(try verifies(.server, in: world, "-verify_ip", address))
+        }
+    }
+
     @Test("a server must get no certificate for the future by its own clock (S14)")
     func lyingClock() throws {
         var world = try world()

@@ -71,7 +71,8 @@ struct TaskTests {
         let blueprint = try Planner.propose(
             desired: desired, secrets: secrets, observed: observed
         ).blueprint
-        let tasks = Scenario.everyAction.filter { $0.task != nil }
+        // `CertificateTests` has a cluster with an authority.
+        let tasks = Scenario.everyAction.filter { $0.task != nil && !($0.task is GiveCertificates) }
         let done = try (tasks + [.task(Defragment(member: "etcd-1"))]).flatMap {
             try ActionEffects(blueprint).effects(of: $0, seeing: observed)
         }
@@ -89,6 +90,9 @@ struct TaskTests {
                 "look for old keys in etcd-1 on hil-1", "drop the history of etcd's keys on hil-1",
                 "give back what is free in the database of etcd-1 on hil-1",
                 "let etcd take writes again on hil-1",
+                "write compose.yaml on hil-1", "recreate etcd-1 on hil-1",
+                "list etcd-1 at https://10.0.0.1:2380 on hil-1", "remove the firewall on hil-1",
+                "tools: install on hil-1",
                 "write state/maintenance.json on hil-1", "forget who led shop on hil-1",
                 "move the data of postgres-1 aside on hil-1",
                 "begin the timeline of postgres-1 on hil-1",

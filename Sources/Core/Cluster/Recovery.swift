@@ -38,6 +38,14 @@ package enum Recovery: String, CaseIterable, Sendable {
         var poolerLogin: Duration = .seconds(60)
         /// An apply starts a leader whose container was stopped, and waits for no election.
         var startsLeader = false
+
+        /// Patroni itself has to answer before a connection by TLS is taken, where else the kernel does. A busy one
+        /// needs more than 200 ms for that, and all sessions were ended.
+        var overTLS: Times {
+            var times = self
+            (times.checkInterval, times.badChecks) = (.seconds(1), 2 * badChecks)
+            return times
+        }
     }
 }
 

@@ -60,7 +60,13 @@ private struct NewDraft {
             }
         }
         findAddresses()
+        if !hasTLS {
+            notes.append(
+                "the manifest has no tls, which needs root. To have it, run init with --sudo")
+        }
     }
+
+    private var hasTLS: Bool { !sight.facts.values.contains(where: \.isUnprivileged) }
 
     private mutating func look(at node: Node, _ seen: ObservedNode) {
         let facts = sight.facts[node.name] ?? ServerFacts()
@@ -164,27 +170,28 @@ private struct NewDraft {
         ]
         postgres += [ports([("postgres", 5433), ("patroni", 8008)])].compactMap(\.self)
         let proxies = names.prefix(3).map(\.rawValue)
-        return ManifestTree(fields: [
-            .init("apiVersion", "matriarch/v1"), .init("kind", "Cluster"), .init("name", name),
-            .init("nodes", servers.map(ManifestDraft.node)),
-            .init(
-                "secrets",
-                [
-                    .init("superuser", line: [.init("env", "SUPERUSER_PASSWORD")]),
-                    .init("replication", line: [.init("env", "REPLICATION_PASSWORD")]),
-                    .init("patroni", line: [.init("env", "PATRONI_PASSWORD")]),
-                    .init("authority", line: [.init("env", "AUTHORITY_SECRET")]),
-                ]),
-            .init("etcd", [.init("image", NewManifest.images.etcd), .init("members", etcd)]),
-            .init("postgres", postgres),
-            .init(
-                "haproxy",
-                [
-                    .init("image", NewManifest.images.haproxy),
-                    .init(key: "nodes", value: .words(proxies)),
-                    ports([("write", 5000), ("read", 5001), ("stats", 7000)]),
-                ].compactMap(\.self)),
-            .init("tls", line: [.init("authority", "managed")]),
-        ])
+        return ManifestTree(
+            fields: [
+                .init("apiVersion", "matriarch/v1"), .init("kind", "Cluster"), .init("name", name),
+                .init("nodes", servers.map(ManifestDraft.node)),
+                .init(
+                    "secrets",
+                    [
+                        .init("superuser", line: [.init("env", "SUPERUSER_PASSWORD")]),
+                        .init("replication", line: [.init("env", "REPLICATION_PASSWORD")]),
+                        .init("patroni", line: [.init("env", "PATRONI_PASSWORD")]),
+                    ]
+                        + (hasTLS
+                            ? [.init("authority", line: [.init("env", "AUTHORITY_SECRET")])] : [])),
+                .init("etcd", [.init("image", NewManifest.images.etcd), .init("members", etcd)]),
+                .init("postgres", postgres),
+                .init(
+                    "haproxy",
+                    [
+                        .init("image", NewManifest.images.haproxy),
+                        .init(key: "nodes", value: .words(proxies)),
+                        ports([("write", 5000), ("read", 5001), ("stats", 7000)]),
+                    ].compactMap(\.self)),
+            ] + (hasTLS ? [.init("tls", line: [.init("authority", "managed")])] : []))
     }
 }

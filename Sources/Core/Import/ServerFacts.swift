@@ -16,6 +16,9 @@ package struct ServerFacts: Equatable, Sendable {
     /// Postgres, Patroni and etcd that run outside of containers.
     package var programs: [String] = []
 
+    /// The login is neither root nor has sudo.
+    var isUnprivileged = false
+
     package init() {}
 
     /// A look that changes nothing.
@@ -25,6 +28,7 @@ package struct ServerFacts: Equatable, Sendable {
 
     private static let script = """
         printf 'name %s\\n' "$(uname -n)"
+        [ "$(id -u)" = 0 ] || echo unprivileged
         ip -o addr show scope global 2> /dev/null | while read -r _ device _ address _; do
           printf 'address %s %s\\n' "$device" "$address"
         done
@@ -55,6 +59,7 @@ package struct ServerFacts: Equatable, Sendable {
                     Address(
                         text: String(text), prefix: prefix ?? (text.contains(":") ? 128 : 32),
                         device: words[1]))
+            case ("unprivileged", 1): isUnprivileged = true
             case ("port", 2): if let port = UInt16(words[1], radix: 16) { ports.insert(port) }
             case ("program", 2) where !programs.contains(words[1]): programs.append(words[1])
             default: break

@@ -34,6 +34,16 @@ extension Observer {
         return beside
     }
 
+    /// A server whose docker does not answer is one to prepare, and counts as empty for that.
+    func ask(_ setup: ServerSetup, _ observed: inout Observed) async {
+        let answers = await nodes.ask(desired.nodes.map(\.name)) { setup.question(on: $0) }
+        for (name, answer) in answers
+        where answer.value != nil && observed.nodes[name]?.value == nil {
+            observed.nodes[name] = .known(ObservedNode())
+        }
+        observed.setup = answers
+    }
+
     /// What each member is asked.
     func ask(for parts: Set<ReadingNeed>) -> PostgresActivity.Ask {
         PostgresActivity.Ask(

@@ -71,12 +71,8 @@ package struct Observer: ReadingSource {
                 answers: questions.answers)
             await findLostEtcd(on: probed, &result.nodes)
         }
+        for case .setup(let setup) in parts { await ask(setup, &result) }
         let servers = result.nodes
-        for case .setup(let setup) in parts {
-            result.setup = await nodes.ask(servers.filter { $1.value != nil }.keys) {
-                setup.question(on: $0)
-            }
-        }
         let answers = said
         async let told = askComponents(parts, on: servers, answers)
         await askPostgres(parts, &result, said)

@@ -26,7 +26,10 @@ package protocol DeclaredPart: Part {
     /// - Parameter secrets: `nil` for a plan without them: a file that has one is withheld.
     func files(_ topology: Topology, _ secrets: Secrets?) -> [FileSpec]
     /// Whether one of its `paths` stays that is not among its `files`: steps of its own write it.
-    func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool
+    /// - Parameter kept: containers that stay there, though the manifest does not declare them.
+    func keeps(
+        _ path: String, on node: NodeName, beside kept: Set<ServiceName>, _ topology: Topology
+    ) -> Bool
     /// SQL that makes what it needs in the manifest's database, where that is missing. It has no secrets, runs
     /// as superuser on the leader, and runs again once it changes.
     func statements(_ topology: Topology) -> String
@@ -66,7 +69,9 @@ extension DeclaredPart {
     package func containers(of _: [PlacedMember], in _: Desired) -> [DeclaredContainer] { [] }
     package var secretNames: Set<SecretName> { [] }
     package var publicFiles: [SecretName: String] { [:] }
-    package func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool { false }
+    package func keeps(_: String, on _: NodeName, beside _: Set<ServiceName>, _: Topology) -> Bool {
+        false
+    }
     package func nodes(in desired: Desired) -> [NodeName] { desired.nodes.map(\.name) }
     package func add(to container: inout ContainerSpec, in topology: Topology) {}
     package func variables(for container: ContainerSpec) -> [String: Template] { [:] }

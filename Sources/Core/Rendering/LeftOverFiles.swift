@@ -18,7 +18,7 @@ extension Blueprint {
                 if let kind {
                     let part = topology.desired.components.declared(kind.service)
                     return !kept.contains(kind.service)
-                        && part?.keeps(path, on: node, topology) != true
+                        && part?.keeps(path, on: node, beside: kept, topology) != true
                 }
                 if let part = LoadMark.note.service(of: path) {
                     let nodes = topology.desired.components.declared(part)?

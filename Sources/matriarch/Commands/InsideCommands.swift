@@ -16,6 +16,9 @@ struct PsqlCommand: AsyncParsableCommand {
               matriarch psql cluster.yaml -- -c 'select now()'
               matriarch psql cluster.yaml < migration.sql
               matriarch psql cluster.yaml -- -c 'copy film to stdout' > film.txt
+
+            It uses the member's own socket. An application comes over the network, and with tls it can \
+            check who answers: matriarch authority --help shows how.
             """)
 
     @OptionGroup var manifest: ManifestOptions

@@ -94,8 +94,8 @@ package enum NodeProbe {
                 if [ -f "$file" ]; then
                     if [ -r "$file" ]; then there="$there $file"
                     else
-                        # We never use overrides of others.
-                        case $file in *.override.*) ;; *) unreadable="$unreadable $file" ;; esac
+                        # We never use overrides and keys of others.
+                        case $file in *.override.* | *.pem | *.crt) ;; *) unreadable="$unreadable $file" ;; esac
                     fi
                 fi
             done

@@ -21,7 +21,7 @@ extension ContainerBuilder {
         let clients = Endpoint("0.0.0.0", ContainerPort.etcdClient, scheme: desired.scheme)
         var (listening, advertised) = (clients.url, address.client)
         // Both at one port. Patroni follows what is advertised, whatever it was told itself.
-        if !topology.encryption.plainMembers.isEmpty {
+        if topology.encryption.lenient.contains(member.node) {
             listening = Endpoint(clients.host, clients.port).url + "," + listening
             advertised.scheme = "http"
         }

@@ -25,7 +25,7 @@ extension EtcdStage {
         let members = situation.desired.etcd.members.puttingLast {
             situation.observed.etcd[$0.name]?.value?.isLeader == true
         }
-        for member in members {
+        for member in members where situation.topology.encryption.lenient.contains(member.node) {
             draft.add(
                 "close-etcd:\(member.name)", .task(CloseEtcd(member: member.name)),
                 because: [.topology("every Patroni has its certificate by then")], in: .members,
@@ -81,7 +81,7 @@ struct CloseEtcd: Action.Task {
 
     func effects(_ facts: Facts) throws -> [Effect] {
         var topology = facts.topology
-        topology.encryption.plainMembers = []
+        topology.encryption.lenient = []
         let later = ActionEffects(
             try Blueprint(topology: topology, secrets: facts.blueprint.secrets))
         let node = try facts.seen(member).node

@@ -27,7 +27,9 @@ package struct Firewall: DeclaredPart {
         monitoring = view["monitoring"].texts
     }
 
-    package func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool { true }
+    package func keeps(_ path: String, on _: NodeName, beside _: Set<ServiceName>, _: Topology)
+        -> Bool
+    { true }
 
     package var question: ComponentQuestion? { .script { FirewallAnswer.question(on: $0, $1) } }
 

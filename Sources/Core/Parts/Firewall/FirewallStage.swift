@@ -25,6 +25,13 @@ struct FirewallStage: Stage {
 
     func open() {
         guard situation.desired.components[Firewall.self] != nil else { return remove() }
+        for name in situation.desired.nodes.map(\.name) where situation.node(name) != nil {
+            guard let reason = situation.observed.firewall(on: name)?.reason else { continue }
+            draft.block(
+                name, seen: "its firewall could not be looked at: \(reason)",
+                expected: "that nft lists its tables",
+                remedy: "That needs root or ssh.sudo, and a kernel with nftables.")
+        }
         let base = draft.prepared
         for server in servers {
             guard server.answer.hasProgram else {

@@ -130,7 +130,9 @@ extension ManifestDraft {
         let usual = ProxyText.leaderChecks(Rollout().recoveryTimes)
         return Recovery.allCases.first { recovery in
             let checks = ProxyText.leaderChecks(recovery.times)
-            return checks != usual && texts.contains { $0.contains(checks) }
+            let encrypted = ProxyText.leaderChecks(recovery.times.overTLS)
+            return checks != usual
+                && texts.contains { $0.contains(checks) || $0.contains(encrypted) }
         }
     }
 

@@ -127,7 +127,10 @@ struct ProxyText {
             """
     }
 
-    private var times: Recovery.Times { topology.desired.rollout.recoveryTimes }
+    private var times: Recovery.Times {
+        let times = topology.desired.rollout.recoveryTimes
+        return topology.desired.tls == nil ? times : times.overTLS
+    }
     /// Nobody else writes these, so `import` knows them again.
     static func leaderChecks(_ times: Recovery.Times) -> String {
         let interval = Int(times.checkInterval / .milliseconds(1))

@@ -38,12 +38,14 @@ struct PoolerText {
         guard let tls = topology.desired.tls else { return "" }
         let own = CertificateFile.server(of: .pooler).inside
         let isRequired = tls.isRequired && !topology.exposures.values.contains(where: \.takesPlain)
+        let isLenient =
+            topology.encryption.lenient.contains(node) && !topology.places.allSatisfy(\.usesTLS)
         return """
 
             client_tls_sslmode = \(isRequired ? "require" : "allow")
             client_tls_cert_file = \(own)
             client_tls_key_file = \(own)
-            server_tls_sslmode = \(topology.places.allSatisfy(\.usesTLS) ? "verify-full" : "prefer")
+            server_tls_sslmode = \(isLenient ? "prefer" : "verify-full")
             server_tls_ca_file = \(CertificateFile.authorities(of: .pooler).inside)
             """
     }

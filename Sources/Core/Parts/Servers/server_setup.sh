@@ -70,8 +70,12 @@ make_docker() {
 }
 
 settings=/etc/docker/daemon.json
-# Who has said no means it.
-has_live_restore() { grep -q '"live-restore"' $settings; }
+# Who has said no means it. Where its unit says yes, dockerd would refuse a second one.
+has_live_restore() {
+    grep -q '"live-restore"' $settings ||
+        grep -rqs -e --live-restore /etc/systemd/system/docker.service* /etc/default/docker ||
+        [ "$(timeout 10 docker info -f '{{.LiveRestoreEnabled}}')" = true ]
+}
 make_live_restore() {
     mkdir -p /etc/docker
     if [ -e $settings ] && grep -q '"' $settings; then

@@ -79,6 +79,9 @@ package struct Authority: Sendable {
             ? nil : "lacks who has signed it; expected each certificate above it, up to the root"
     }
 
+    /// From 2020 to 2099.
+    static let managedLife: ClosedRange<Int64> = 1_577_836_800...4_102_444_799
+
     /// Until when it can sign; `nil`: for good.
     var ends: Int64? { chain.compactMap(\.ends).min() }
 
@@ -90,9 +93,8 @@ package struct Authority: Sendable {
         {
             return [kept]
         }
-        // From 2020 to 2099.
         let content = X509Certificate.Content(
-            name: name, life: 1_577_836_800...4_102_444_799,
+            name: name, life: Self.managedLife,
             extensions: [
                 "basicConstraints": "critical,CA:TRUE,pathlen:0",
                 "keyUsage": "critical,keyCertSign,cRLSign", "subjectKeyIdentifier": "hash",

@@ -78,6 +78,12 @@ enum CertificateFault: Equatable {
         }
     }
 
+    /// Nine tenths of its life are over.
+    func isLate(at now: Int64?) -> Bool {
+        guard case .due(let own) = self, let now else { return false }
+        return own.isOver(9, of: 10, at: now)
+    }
+
     /// As a clause. It stays the same while time passes, as a reviewed plan has it.
     func text(on node: NodeName) -> String {
         let own = "the certificate of \(node)"

@@ -121,6 +121,9 @@ package struct HeldCertificates: Equatable, Sendable, Codable {
     /// The keys of the authorities in each file.
     var trusted: [String: [String]] = [:]
 
+    /// When the certificate of the newest authority ends, or one above it; `nil`: it is a managed one.
+    var authorityEnds: Int64?
+
     /// Those that may sign for the cluster.
     var signers: [String] { trusted[CertificateFile.signers.path] ?? [] }
     /// Of the one that ends first.
@@ -131,8 +134,13 @@ extension HeldCertificates {
     /// `nil`: it has no such file.
     init?(on node: ObservedNode) {
         let files = CertificateFile.all.filter { node.files[$0.path] != nil }
-        guard !files.isEmpty else { return nil }
+        guard files.contains(where: { node.files[$0.path]?.isSigned == true }) else { return nil }
         let authorities = node.certificates(in: .signers) + node.certificates(in: .authorities)
+        let chain = node.certificates(in: .authorities)
+        let root = chain.firstIndex { $0.isSigned(by: $0) } ?? chain.count
+        authorityEnds = chain.prefix(root + 1).compactMap(\.ends).min().flatMap {
+            $0 == Authority.managedLife.upperBound ? nil : $0
+        }
         for file in files {
             let all = node.certificates(in: file)
             guard file.hasKey else {

@@ -62,7 +62,7 @@ struct CertificateReaders {
 }
 
 extension TLS {
-    /// Patroni closes its port to load a certificate. HAProxy would take the leader for down within a tenth of a
+    /// Patroni closes its port to load a certificate. HAProxy would take the leader for down within a third of a
     /// second, and end all sessions.
     package func holds(
         during action: Action, costing disruption: Disruption, _ topology: Topology

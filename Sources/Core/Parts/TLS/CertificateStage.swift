@@ -16,26 +16,24 @@ struct CertificateStage: Stage {
         CertificateFault(on: name, shown, situation.topology)
     }
 
-    /// The servers know another authority than the manifest.
-    private var isChanging: Bool {
-        guard let authority = encryption.authority else { return false }
-        return servers.contains { _, shown in
-            shown.certificates?.own.values.contains { ![nil, authority].contains($0.signer) }
-                == true
-        }
-    }
+    private var isChanging: Bool { encryption.isChanging }
 
     /// Some container relies on the certificates that are there.
     private var isInUse: Bool { situation.present.contains { $1.hasCertificates } }
+
+    /// Where members refuse each other for their certificates.
+    private var stopped: [NodeName] {
+        servers.filter { name, shown in
+            shown.containers.contains(where: \.hasCertificates)
+                && fault(name, shown)?.stopsMembers == true
+        }.map(\.name)
+    }
 
     /// Before any container is made or changed.
     func begin() {
         guard situation.desired.tls != nil else { return refuseWayBack() }
         guard isAllowed() else { return }
-        let stopped = servers.filter { name, shown in
-            shown.containers.contains(where: \.hasCertificates)
-                && fault(name, shown)?.stopsMembers == true
-        }
+        let stopped = stopped
         let base = draft.prepared
         var last: [StepID] = []
         for (name, shown) in servers {
@@ -50,11 +48,15 @@ struct CertificateStage: Stage {
             draft.prepared.append(step)
             if shown.containers.contains(where: \.hasCertificates) { last = [step] }
         }
-        guard !stopped.isEmpty else { return }
+        let isLate = !isChanging && servers.contains { fault($0, $1)?.isLate(at: $1.clock) == true }
+        // Nothing else may be in its way then.
+        guard !stopped.isEmpty || isLate else { return }
         draft.isOnlyPrepared = true
         draft.advise(
-            "without valid certificates nobody can tell how the members are. This plan gives them new"
-                + " ones, and nothing else. Then run plan again")
+            (stopped.isEmpty
+                ? "certificates are about to end"
+                : "without valid certificates nobody can tell how the members are")
+                + ". This plan gives new ones, and does nothing else. Then run plan again")
     }
 
     /// Once the members are as declared.
@@ -64,11 +66,14 @@ struct CertificateStage: Stage {
             return
         }
         let after = draft.beforeNextMember + draft.reloads
-        draft.lastTakenDown = servers.map { name, _ in
-            give(
-                .checkMembers, to: name, [.topology("every member has its certificate by then")],
-                after: after)
-        }
+        draft.lastTakenDown =
+            after
+            + servers.filter { encryption.lenient.contains($0.name) }.map { name, _ in
+                give(
+                    .checkMembers, to: name,
+                    [.topology("every member has its certificate by then")],
+                    after: after)
+            }
         EtcdStage(draft).refusePlainClients()
     }
 
@@ -95,13 +100,16 @@ struct CertificateStage: Stage {
         let trusted = shown.certificates?.trusted ?? [:]
         let wanted = encryption.signers[name] ?? []
         let files = situation.topology.certificateFiles(on: name).filter {
-            !$0.hasKey && ($0 != .ofMembers || encryption.plainMembers.isEmpty)
+            !$0.hasKey && ($0 != .ofMembers || !encryption.lenient.contains(name))
         }
         let signers = shown.certificates?.signers ?? []
         guard !signers.isEmpty else { return [.missing("\(name) trusts no authority yet")] }
         if Set(signers) != Set(wanted) {
             let text = encryption.endsFormer ? "the new authority alone" : "the new authority, too"
             return [.topology("\(name) is to trust \(text)")]
+        }
+        if shown.certificates?.authorityEnds != encryption.ends[name] {
+            return [.topology("the authority has another certificate")]
         }
         let wrong = files.first { !Set(trusted[$0.path] ?? []).isSuperset(of: wanted) }
         return wrong.map { [.missing("the authority is not in \($0.path) on \(name)")] } ?? []
@@ -142,34 +150,53 @@ struct CertificateStage: Stage {
 
     private func isAllowed() -> Bool {
         let before = draft.blockers.count
-        let new = servers.first { name, shown in
-            guard case .missing? = fault(name, shown) else { return false }
-            return !shown.containers.contains(where: \.hasCertificates)
+        if isChanging, isInUse { refuseChange() }
+        if !situation.isFirstStart, !servers.contains(where: { $1.checksMembers }) {
+            refuseBeginning()
         }
-        if isChanging, isInUse,
-            draft.isEverythingSeen([TLS.service], before: "the authority changes"),
-            let new
-        {
+        for (name, shown) in servers {
+            let files = situation.topology.certificateFiles(on: name).map(\.path)
+            guard let path = files.first(where: { shown.files[$0]?.isSigned == false }),
+                shown.certificates == nil
+            else { continue }
             draft.block(
-                new.name,
-                seen: "it is new, and the manifest has another authority than the servers",
-                expected: "one of the two at a time",
-                remedy: "If the authority is to stay, correct its secret. Otherwise first apply"
-                    + " without \(new.name).")
+                name, seen: "\(path) is a file of somebody else",
+                expected: "room for its certificates",
+                remedy: "Move it out of \(situation.desired.project.directory), then try again.")
         }
+        return draft.blockers.count == before
+    }
+
+    private func refuseChange() {
+        guard draft.isEverythingSeen([TLS.service], before: "the authority changes") else { return }
+        // The others would refuse its new certificate. Where etcd is lost already, all get theirs at once.
+        let isWhole = Rules.etcdMembers(situation.observed) != nil || stopped.isEmpty
+        for (name, shown) in servers where isWhole {
+            switch fault(name, shown) {
+            case .missing?, .foreign?, .ended?:
+                draft.block(
+                    name,
+                    seen:
+                        "it needs a certificate now, and the manifest has another authority than the servers",
+                    expected: "one of the two at a time",
+                    remedy:
+                        "First apply with the former authority. If that is lost, apply without \(name),"
+                        + " and add it afterwards.")
+            default: break
+            }
+        }
+    }
+
+    /// Whether a member has its certificate, its own server alone can say.
+    private func refuseBeginning() {
+        guard draft.isEverythingSeen([TLS.service], before: "a cluster gets TLS") else { return }
         // Its members would look for each other by HTTP, and all of them answer by HTTPS.
-        let isBegun =
-            isInUse
-            || servers.contains { $1.files[CertificateFile.ofMembers.path] != nil }
-        if !isBegun, !EtcdStage(draft).isFresh, Rules.etcdMembers(situation.observed) == nil,
-            !situation.isFirstStart
-        {
+        if !isInUse, !EtcdStage(draft).isFresh, Rules.etcdMembers(situation.observed) == nil {
             draft.block(
                 "etcd", seen: "it does not answer",
                 expected: "an etcd that works before it gets TLS",
                 remedy: "First apply the manifest without tls.")
         }
-        return draft.blockers.count == before
     }
 
     private func refuseWayBack() {

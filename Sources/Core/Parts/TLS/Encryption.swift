@@ -2,40 +2,66 @@
 struct Encryption: Hashable, Sendable {
     /// The declared authority's key; `nil`: the plan is made without secrets.
     var authority: String?
-    /// Members of Postgres that were made without certificates. etcd lets them in as long as there is one.
+    /// Members of Postgres that were made without certificates.
     var plainMembers: Set<MemberName> = []
+    /// Servers whose etcd and PgBouncer do without TLS for these.
+    var lenient: Set<NodeName> = []
     /// Whose certificates count on each server once the plan is applied.
     var signers: [NodeName: [String]] = [:]
+    /// When the certificate of an authority of one's own ends. It may get another one for the same key.
+    var ends: [NodeName: Int64] = [:]
+    /// Half of the servers or more have certificates of another authority. S14: fewer stop no renewal.
+    var isChanging = false
     /// Former authorities count no more.
     var endsFormer = false
+    /// Whose keys the containers on each server have, declared or not.
+    var users: [NodeName: [ServiceName: CertificateFile.Holder]] = [:]
 }
 
 extension Encryption {
     /// - Parameter mayEndFormer: that was accepted.
     init(
-        _ desired: Desired, _ observed: Observed, authority: String? = nil,
+        _ desired: Desired, _ observed: Observed, by declared: Authority? = nil,
         mayEndFormer: Bool = false
     ) {
-        self.authority = authority
         guard desired.tls != nil else { return }
+        let authority = declared?.identifier
+        self.authority = authority
         let nodes = observed.nodes.compactMapValues(\.value)
-        for (name, node) in nodes where desired.mayHoldMembers(name) {
-            for container in node.containers
-            where !container.hasCertificates && desired.isMember(container, isKnown: false) {
-                plainMembers.insert(MemberName(container.service.rawValue))
-            }
-        }
+        learnContainers(nodes, desired)
         let held = nodes.compactMapValues(\.certificates).filter { !$0.value.signers.isEmpty }
-        let hasSignedAll = held.values.allSatisfy {
-            $0.own.values.allSatisfy { $0.signer == authority }
-        }
+        let signed = held.values.map { $0.own.values.compactMap(\.signer) }.filter { !$0.isEmpty }
+        let former = signed.count { $0.contains { $0 != authority } }
+        isChanging = authority != nil && former > 0 && 2 * former >= signed.count
         endsFormer =
-            mayEndFormer && authority != nil && hasSignedAll && nodes.count == desired.nodes.count
+            mayEndFormer && authority != nil && former == 0 && nodes.count == desired.nodes.count
         for node in desired.nodes.map(\.name) {
             // S14: no server brings an authority to another one.
             let kept = endsFormer ? [] : held[node]?.signers ?? []
             signers[node] = Set(kept + [authority].compactMap(\.self)).sorted()
+            ends[node] = declared == nil ? held[node]?.authorityEnds : declared?.ends
         }
+    }
+
+    private mutating func learnContainers(_ nodes: [NodeName: ObservedNode], _ desired: Desired) {
+        for (name, node) in nodes {
+            for container in node.containers {
+                let isMember =
+                    desired.mayHoldMembers(name) && desired.isMember(container, isKnown: false)
+                if isMember, !container.hasCertificates {
+                    plainMembers.insert(MemberName(container.service.rawValue))
+                }
+                users[name, default: [:]][container.service] =
+                    isMember || desired.isEtcd(container)
+                    ? .members
+                    : [.haproxy, .pooler].first { $0.rawValue == container.service.rawValue }
+            }
+        }
+        guard !plainMembers.isEmpty else { return }
+        // S14: a server that has got there never goes back, whatever another one shows.
+        let isThere = nodes.values.contains(where: \.checksMembers)
+        lenient = Set(
+            nodes.filter { !$1.checksMembers && !(isThere && $1.certificates == nil) }.keys)
     }
 
     /// For whoever reads the authorities at its start alone: it is recreated or reloaded when this changes.
@@ -43,8 +69,15 @@ extension Encryption {
     func mark(on node: NodeName?) -> String {
         let keys = signers.filter { node == nil || $0.key == node }.values.joined()
         let marks = Set(keys).sorted().map { $0.prefix(8) }
+        let end = ends.filter { node == nil || $0.key == node }.values.min()
         return "authority " + (marks.isEmpty ? "to come" : marks.joined(separator: " and "))
+            + (end.map { " until \(Moments.text(of: $0))" } ?? "")
     }
+}
+
+extension ObservedNode {
+    /// Its part of the way to TLS is done.
+    var checksMembers: Bool { certificates?.trusted[CertificateFile.ofMembers.path] != nil }
 }
 
 extension Topology {
@@ -54,8 +87,7 @@ extension Topology {
     ) throws(BlueprintError) {
         do throws(Authority.Problem) {
             guard let authority = try Authority(of: desired, secrets) else { return }
-            encryption = Encryption(
-                desired, observed, authority: authority.identifier, mayEndFormer: mayEndFormer)
+            encryption = Encryption(desired, observed, by: authority, mayEndFormer: mayEndFormer)
         } catch {
             throw BlueprintError(problems: [error.description])
         }

@@ -45,6 +45,12 @@ struct GiveCertificates: Action.Task {
             words: Words(isFirst ? .add : .change, "certificates", on: node, words))
     }
 
+    /// Keys belong to the users of containers.
+    private static let needsRoot = """
+        [ "$(id -u)" = 0 ] || { echo "tls needs root: write sudo: true under the node's ssh" >&2; exit 77; }
+
+        """
+
     func effects(_ facts: Facts) throws -> [Effect] {
         let containers = facts.observed.nodes[node]?.value?.containers ?? []
         let running = containers.filter { $0.state == .running }.map { ($0.service, $0.id) }
@@ -53,6 +59,7 @@ struct GiveCertificates: Action.Task {
             containers: Dictionary(running) { first, _ in first },
             in: facts.project)
         (command.summary, command.script.limit) = ("load the certificates", Self.limit)
+        command.script.text = Self.needsRoot + command.script.text
         return [.command(command, on: node)]
     }
 
@@ -66,7 +73,7 @@ struct GiveCertificates: Action.Task {
         let readers = CertificateReaders(running, facts.topology.desired)
         let wanted = facts.topology.certificateFiles(on: node).filter {
             $0 != .ofMembers || verb == .checkMembers
-                || facts.topology.encryption.plainMembers.isEmpty
+                || !facts.topology.encryption.lenient.contains(node)
         }
         return [Self.enclosure(of: wanted)]
             + wanted.compactMap { file in texts[file.content].map { readers.spec(file, $0) } }
@@ -90,7 +97,18 @@ struct GiveCertificates: Action.Task {
                 "the authority's own certificate ends at \(Moments.text(of: end)), before a new one"
                     + " would: renew it, or shorten tls.lifetime")
         }
-        let names = facts.topology.certificateNames(on: node)
+        // A server that gets another address still answers at the old one.
+        let bound = facts.observed.nodes.values.flatMap { $0.value?.containers ?? [] }
+            .flatMap(\.ports).compactMap(\.hostAddress)
+        let before = (shown.certificates?.own.values).map { $0.flatMap(\.names) } ?? []
+        let names = Set(
+            facts.topology.certificateNames(on: node)
+                + bound.filter { address in
+                    before.contains {
+                        $0 == address || $0.numbersOfIPv6 ?? [0] == address.numbersOfIPv6
+                    }
+                }
+        ).sorted()
         texts[.server] = try authority.issue(to: "\(node)", names: names, life: life, chain: chain)
         texts[.client] = try authority.issue(to: "\(node)", names: [], life: life, chain: chain)
         return texts

@@ -6,17 +6,19 @@ extension TLS {
     package func tell(_ concerns: Concerns) {
         for name in concerns.situation.desired.nodes.map(\.name) {
             guard let node = concerns.situation.node(name),
-                node.containers.contains(where: \.hasCertificates),
+                node.certificates != nil || node.containers.contains(where: \.hasCertificates),
                 let fault = CertificateFault(on: name, node, concerns.situation.topology)
             else { continue }
+            let isInUse = !node.containers.isEmpty
             var level = Concern.Level.warning
             switch fault {
             case .former, .tooLong, .notLoaded: continue
-            case .missing, .foreign, .ended: level = fault.stopsMembers ? .critical : .warning
+            case .missing, .foreign, .ended:
+                level = isInUse && fault.stopsMembers ? .critical : .warning
             case .lacks: break
             case .due(let own):
                 guard let now = node.clock, own.isOver(3, of: 4, at: now) else { continue }
-                if own.isOver(9, of: 10, at: now) { level = .critical }
+                if fault.isLate(at: now) { level = .critical }
             }
             concerns.tell(
                 .certificate, level, of: .server(name), fault.text(on: name),

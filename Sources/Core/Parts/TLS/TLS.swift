@@ -79,9 +79,15 @@ package struct TLS: DeclaredPart {
         if case .own(let path, _) = source { [Self.certificateSecret: path] } else { [:] }
     }
 
-    /// A key that no container needs any more ends with its certificate.
-    package func keeps(_ path: String, on node: NodeName, _ topology: Topology) -> Bool {
-        topology.nodesWithContainers.contains(node)
+    package func keeps(
+        _ path: String, on node: NodeName, beside kept: Set<ServiceName>, _ topology: Topology
+    ) -> Bool {
+        let file = CertificateFile.all.first { $0.path == path }
+        let holders = kept.compactMap { topology.encryption.users[node]?[$0] }
+        guard let file, file.holder != .everybody else {
+            return topology.nodesWithContainers.contains(node) || !holders.isEmpty
+        }
+        return topology.certificateFiles(on: node).contains(file) || holders.contains(file.holder)
     }
 
     package static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field? {

@@ -45,3 +45,8 @@ concerns: |
   critical certificate node-1: the certificate of node-1 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
   critical certificate node-2: the certificate of node-2 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
   critical certificate node-3: the certificate of node-3 ends at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
+---
+# A pause is in the way of all else.
+seen: { postgres-1 postgres-2 postgres-3: { isPaused: true } }
+plan:
+only: [certificates, blocked]

@@ -22,3 +22,10 @@ seen: { node-3: no route to host }
 plan: |
   blocked: tls: node-3 could not be looked at; expected every node reachable before the authority changes. To do: Make the node reachable or take it out of the manifest, then try again.
 only: [authority changes]
+---
+# All would have got certificates that the running etcd and HAProxy refuse.
+from: bases/with-tls
+secrets: { authority: another-secret-that-is-long-enough-for-it }
+seen: { node-2: { certificates: { own: { tls/server.pem: null } } } }
+plan:
+only: [certificate]

@@ -1,0 +1,11 @@
+# One that stayed was never renewed, and status told of its end for good.
+from: bases/with-tls
+manifest: { haproxy: { nodes: [node-1, node-2] } }
+details:
+only: [remove-files]
+---
+applied: {}
+manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
+seen: { node-2: { files: { tls/server.pem: mine } } }
+plan:
+only: [somebody else]

@@ -1,0 +1,10 @@
+# S14: it shows a member without certificates.
+from: bases/with-tls
+seen: { postgres-2: { container: { labels: { matriarch.tls: null } } } }
+plan:
+only: [etcd, check-members, "recreate:"]
+---
+# It is back from a snapshot, with a certificate of an authority that nobody else knows.
+from: bases/with-tls
+seen: { node-2: { certificates: { own: { tls/server.pem: { signer: "0123456789abcdef" } } } } }
+plan:
