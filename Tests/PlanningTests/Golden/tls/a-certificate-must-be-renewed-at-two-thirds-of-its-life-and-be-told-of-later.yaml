@@ -48,5 +48,9 @@ concerns: |
 ---
 # A pause is in the way of all else.
 seen: { postgres-1 postgres-2 postgres-3: { isPaused: true } }
-plan:
+plan: |
+  [] -> #1 issue-certificates:node-2, the certificate of node-2 ends at 1970-04-01T01:46:40Z
+  [1] -> #2 issue-certificates:node-3, the certificate of node-3 ends at 1970-04-01T01:46:40Z
+  [2] -> #3 issue-certificates:node-1, the certificate of node-1 ends at 1970-04-01T01:46:40Z
+  note: certificates are about to end. This plan gives new ones, and does nothing else. Then run plan again
 only: [certificates, blocked]

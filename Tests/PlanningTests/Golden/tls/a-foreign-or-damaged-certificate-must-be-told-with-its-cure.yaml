@@ -5,7 +5,7 @@ concerns: |
   critical certificate node-2: tls/server.pem on node-2 is not of the cluster's authority. To do: give it a new one: matriarch apply
 plan: |
   [] -> #1 issue-certificates:node-2, tls/server.pem on node-2 is not of the cluster's authority
-  note: without valid certificates nobody can tell how the members are. This plan gives them new ones, and nothing else. Then run plan again
+  note: without valid certificates nobody can tell how the members are. This plan gives new ones, and does nothing else. Then run plan again
 ---
 from: bases/with-tls
 seen: { node-2: { certificates: { own: { haproxy/server.pem: null } } } }

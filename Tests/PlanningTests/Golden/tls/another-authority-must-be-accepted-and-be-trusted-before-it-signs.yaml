@@ -27,5 +27,6 @@ only: [authority changes]
 from: bases/with-tls
 secrets: { authority: another-secret-that-is-long-enough-for-it }
 seen: { node-2: { certificates: { own: { tls/server.pem: null } } } }
-plan:
+plan: |
+  blocked: node-2: it needs a certificate now, and the manifest has another authority than the servers; expected one of the two at a time. To do: First apply with the former authority. If that is lost, apply without node-2, and add it afterwards.
 only: [certificate]

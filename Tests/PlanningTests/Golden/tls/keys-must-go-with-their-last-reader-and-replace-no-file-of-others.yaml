@@ -1,11 +1,15 @@
 # One that stayed was never renewed, and status told of its end for good.
 from: bases/with-tls
 manifest: { haproxy: { nodes: [node-1, node-2] } }
-details:
+details: |
+  remove-files:node-3
+    does files remove node=node-3 paths=["haproxy/authority.crt","haproxy/haproxy.cfg","haproxy/server.pem"]
+    until command_succeeded
 only: [remove-files]
 ---
 applied: {}
 manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 seen: { node-2: { files: { tls/server.pem: mine } } }
-plan:
+plan: |
+  blocked: node-2: tls/server.pem is a file of somebody else; expected room for its certificates. To do: Move it out of /opt/crm, then try again.
 only: [somebody else]

@@ -7,7 +7,7 @@ plan: |
   [] -> #1 issue-certificates:node-1, the certificate of node-1 ended at 1970-04-01T01:46:40Z
   [1] -> #2 issue-certificates:node-2, the certificate of node-2 ended at 1970-04-01T01:46:40Z
   [2] -> #3 issue-certificates:node-3, the certificate of node-3 ended at 1970-04-01T01:46:40Z
-  note: without valid certificates nobody can tell how the members are. This plan gives them new ones, and nothing else. Then run plan again
+  note: without valid certificates nobody can tell how the members are. This plan gives new ones, and does nothing else. Then run plan again
   alarm: postgres-1 does not answer: certificate has expired
   alarm: postgres-2 does not answer: certificate has expired
   alarm: postgres-3 does not answer: certificate has expired
