@@ -42,7 +42,11 @@ def main():
         data = packet[20 + (packet[32] >> 4) * 4:]
         for port in PORTS.intersection(struct.unpack("!HH", packet[20:24])) if data else ():
             seen[port] += 1
-            readable[port] += bool(READABLE.search(data))
+            if READABLE.search(data):
+                readable[port] += 1
+                if readable[port] == 1:
+                    sender = socket.inet_ntoa(packet[12:16])
+                    print(f"first readable at {port}, from {sender}: {data[:80]}", file=sys.stderr)
     for port in sorted(seen):
         print(f"port {port}: packets {seen[port]}, readable {readable[port]}")
     return command.wait()

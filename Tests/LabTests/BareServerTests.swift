@@ -10,7 +10,9 @@ extension LabTests {
         /// This machine is a client of the database, and a stranger to all else.
         private static func manifest() throws -> Manifest {
             try Manifest.three().withTLS().replacing("replicas: 2", "replicas: 3")
-                .replacing("nodes: [node-1, node-2, node-3]", "nodes: [node-1, node-4]")
+                .replacing(
+                    "nodes: [node-1, node-2, node-3]", "nodes: [node-1, node-2, node-3, node-4]"
+                )
                 .replacing(
                     "nodes:\n",
                     """
@@ -61,9 +63,8 @@ extension LabTests {
             #expect(try Self.reached(at: "172.30.0.11", from: "hil-1") == [22])
             func expectClosed(after event: String) throws {
                 // It has no etcd, so nothing is there.
-                #expect(
-                    try Self.reached(at: Self.address, from: "hil-1") == [22, 2379, 2380],
-                    "\(event)")
+                let reached = try Self.reached(at: Self.address, from: "hil-1")
+                #expect(reached == [22, 2379, 2380], "\(event)")
                 try Lab.until("all holds after \(event)", within: 180) {
                     try Matriarch.run("verify", try manifest.write()).status == 0
                 }

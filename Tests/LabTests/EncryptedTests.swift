@@ -72,6 +72,9 @@ extension LabTests {
                 ])
             #expect(outcome.status == 0, "\(outcome.text)")
             print("measured: capture: \(outcome.output)")
+            for line in outcome.text.split(separator: "\n") where line.hasPrefix("first readable") {
+                print("measured: \(line)")
+            }
             return outcome.output.split(separator: "\n").compactMap {
                 $0.split(separator: " ").last.flatMap { Int($0) }
             }
@@ -117,9 +120,12 @@ extension LabTests {
                 Thread.sleep(forTimeInterval: 0.2)
                 if isKilled { child.kill() }
                 let outcome = child.wait()
-                #expect(isKilled || outcome.status == 0, "\(moment): \(outcome.text)")
+                // S8: what a killed one had begun ends while the next waits for the lock.
+                let isRefused = outcome.text.contains("the plan differs from what was shown")
+                #expect(isKilled || isRefused || outcome.status == 0, "\(moment): \(outcome.text)")
                 print("measured: at \(moment): \(isKilled ? "killed" : "done")")
             }
+            _ = try Matriarch.run("apply", try manifest.write(), "--yes")
             try Matriarch.apply(manifest)
             let result = try writer.stop()
             print("measured: \(result.line)")
