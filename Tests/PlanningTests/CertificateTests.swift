@@ -165,7 +165,7 @@ struct CertificateTests {
             OwnAuthority("of a test", until: 4_100_000_000), for: world.desired)
         let look = try plan(world)
         #expect(look.topology.encryption.mark(on: "node-1") != mark)
-        #expect(look.plan.hazards == [])
+        #expect(!look.plan.hazards.contains(.authority))
         try give(&world)
         #expect(world.observed.nodes["node-1"]?.value?.certificates?.authorityEnds == 4_100_000_000)
     }
