@@ -19,10 +19,9 @@ if yaml.__with_libyaml__:  # a tenth of the time
 WORK = pathlib.Path("/run/twin")  # in the namespace, whose /run is empty at first
 # `render` prints this for every secret, so that is what an apply with these secrets writes.
 SECRETS = {
-    "AUTHORITY_SECRET": "staged-authority-0123456789abcdefghij",
     name + "_PASSWORD": "(sensitive)"
     for name in ("SUPERUSER", "REPLICATION", "PATRONI", "ADMIN", "APP")
-}
+} | {"AUTHORITY_SECRET": "staged-authority-0123456789abcdefghij"}
 
 
 def digest(*words):
