@@ -93,6 +93,8 @@ class OwnTimelineTests(unittest.TestCase):
         member.run_server()
         self.addCleanup(member.stop_server)
         member.sql("select pg_promote()")
+        # The next one begins when this one is silent, as all members are stopped then.
+        self.assertEqual(member.archive("flush"), (0, "", ""))
         return set(member.sql("select title from film").splitlines())
 
     def begin(self, member, *more, newest="2"):
@@ -117,7 +119,6 @@ class OwnTimelineTests(unittest.TestCase):
         (aside,) = kept.folder.glob("data.aside-*")
         self.assertEqual(self.lead(kept), {"of leads"})
         self.assertEqual(self.program(kept, "own_timeline", "check", *chosen).returncode, 0)
-        self.assertEqual(kept.archive("flush"), (0, "", ""))
 
         follows = self.copy("follows")
         with open(follows.data / "postgresql.auto.conf", "a", encoding="utf-8") as file:
@@ -155,7 +156,6 @@ class OwnTimelineTests(unittest.TestCase):
         self.begin(kept, newest="1")
         kept.set(AWS_ENDPOINT=f"http://127.0.0.1:{self.store.port}")
         self.assertEqual(self.lead(kept), {"of leads"})
-        self.assertEqual(kept.archive("flush"), (0, "", ""))
 
     def test_data_that_has_changed_since_is_refused(self):
         kept = self.copy("kept")
