@@ -29,10 +29,13 @@ extension LabTests {
         }
 
         /// The ports that do not time out, tried side by side from this machine or from a server.
-        private static func reached(at host: String, from server: String? = nil) throws -> [Int] {
+        /// - Parameter onlyOpen: without those that refuse.
+        private static func reached(
+            at host: String, from server: String? = nil, onlyOpen: Bool = false
+        ) throws -> [Int] {
             let script = """
                 for port in 22 2379 2380 5000 5001 5433 7000 8008; do
-                  { timeout 3 bash -c "exec 3<> /dev/tcp/\(host)/$port" 2> /dev/null; [ $? = 124 ] || echo $port; } &
+                  { timeout 3 bash -c "exec 3<> /dev/tcp/\(host)/$port" 2> /dev/null; [ $? \(onlyOpen ? "!= 0" : "= 124") ] || echo $port; } &
                 done; wait
                 """
             let said =
@@ -77,6 +80,12 @@ extension LabTests {
             try expectClosed(after: "a restart of nftables and docker")
             try Lab.lab("fault", "kill", "node-4")
             try Lab.lab("fault", "start", "node-4")
+            // Its kernel refuses until the rules are loaded, and only then docker may start.
+            try Lab.until("its containers run again", within: 120) {
+                let open = try Self.reached(at: Self.address, from: "hil-1", onlyOpen: true)
+                #expect(open.allSatisfy { $0 == 22 })
+                return (try? Lab.ssh("node-4", "docker ps -q"))?.isEmpty == false
+            }
             try expectClosed(after: "a reboot")
             try Lab.ssh("node-1", "ufw allow 22 && ufw --force enable && ufw reload")
             #expect(try Self.reached(at: "172.30.0.11", from: "hil-1") == [22])

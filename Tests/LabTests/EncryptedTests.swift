@@ -107,7 +107,7 @@ extension LabTests {
             for moment in [
                 "etcd-.: tell its peers", "etcd-.: recreate on", "postgres-.: recreate",
                 "haproxy: reload",
-                "switch over", "check the leader's", "etcd-.: recreate",
+                "switch over", "check the leader's", "etcd-.: recreate", "its end",
             ] {
                 let begins = DispatchSemaphore(value: 0)
                 let child = try Matriarch.start(["apply", try manifest.write(), "--yes"]) { line in
@@ -125,7 +125,6 @@ extension LabTests {
                 #expect(isKilled || isRefused || outcome.status == 0, "\(moment): \(outcome.text)")
                 print("measured: at \(moment): \(isKilled ? "killed" : "done")")
             }
-            _ = try Matriarch.run("apply", try manifest.write(), "--yes")
             try Matriarch.apply(manifest)
             let result = try writer.stop()
             print("measured: \(result.line)")
@@ -193,6 +192,44 @@ extension LabTests {
                 }
             }
             try Matriarch.apply(manifest, "--accept", "authority")
+        }
+
+        @Test("a new cluster with an authority of one's own takes nobody without TLS")
+        func required() throws {
+            try Lab.lab("up", "three")
+            try Lab.lab("reset", "three")
+            defer { _ = try? Lab.lab("reset", "three") }
+            let (certificate, key) = (Self.trusted, Self.trusted + ".key")
+            _ = try run(
+                "openssl",
+                "req -x509 -newkey rsa:2048 -nodes -days 400 -subj /CN=own".split(separator: " ")
+                    .map(String.init) + ["-keyout", key, "-out", certificate])
+            let manifest = try Self.plain().replacing("stats: 7000", "stats: 7000, gateway: 8443")
+                .replacing(
+                    "secrets:\n",
+                    """
+                    tls:
+                      authority: { certificate: { file: "\(certificate)" }, key: { secret: key } }
+                      clients: require
+                    secrets:
+                      key: { file: "\(key)" }
+
+                    """)
+            try Matriarch.apply(manifest)
+            try Self.withoutFailure("own authority", by: [["6432"]]) {
+                let counts = try Self.readable(manifest)
+                #expect(counts.count >= 4 && counts.allSatisfy { $0 == 0 })
+            }
+            for port in ["5000", "5433", "6432"] {
+                let plain = try run(
+                    "psql", ["-h", "172.30.0.11", "-p", port, "-U", "buyer", "crm", "-c", ""],
+                    environment: ["PGPASSWORD": "of a test", "PGSSLMODE": "disable"])
+                #expect(plain.status == 2, "\(port): \(plain.text)")
+            }
+            let page = try run(
+                "curl",
+                ["-sS", "--noproxy", "*", "--cacert", certificate, "https://172.30.0.11:8443/"])
+            #expect(page.output.contains("gateway"), "\(page.text)")
         }
 
         @Test("a cluster whose certificates have ended says so, and comes back by an apply")

@@ -154,10 +154,8 @@ struct CertificateTests {
     @Test("a new certificate of the same authority must reach whoever reads it at its start")
     func renewedAuthority() throws {
         var world = try world(Self.own)
-        let first = try plan(world)
-        try give(&world)
-        world.observed.place(first.blueprint)
-        let mark = first.topology.encryption.mark(on: "node-1")
+        let mark = try plan(world).topology.encryption.mark(on: "node-1")
+        try world.observeConverged()
         #expect(
             Topology(placing: world.desired, asSeenIn: world.observed).encryption.mark(on: "node-1")
                 == mark)
@@ -165,7 +163,7 @@ struct CertificateTests {
             OwnAuthority("of a test", until: 4_100_000_000), for: world.desired)
         let look = try plan(world)
         #expect(look.topology.encryption.mark(on: "node-1") != mark)
-        #expect(!look.plan.hazards.contains(.authority))
+        #expect(look.plan.hazards == [])
         try give(&world)
         #expect(world.observed.nodes["node-1"]?.value?.certificates?.authorityEnds == 4_100_000_000)
     }

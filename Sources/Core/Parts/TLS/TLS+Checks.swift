@@ -32,16 +32,6 @@ extension Checks {
                     hint: "it waits for Patroni by plain HTTP. Use backups, or make one by hand")
             }
         }
-        guard tls.isRequired else { return }
-        for service in desired.services
-        where [.realtime, .storage, .meta].contains(service.kind)
-            && !service.environment.keys.contains(where: { $0.holds("SSL") })
-        {
-            warn(
-                root["supabase"][service.name.rawValue].keyMark,
-                "\(service.name) connects without TLS, and tls.clients is require",
-                hint: "turn TLS on by its own variables: docs/tls.md names them")
-        }
     }
 
     private mutating func gatewayByTLS() {

@@ -12,14 +12,28 @@ extension TLS {
         case .postgres:
             container.mounts.append(File.Holder.members.mount)
             mark = "on"
-        case .service where topology.desired.checksCertificates(container.service):
-            variables = ["PGSSLMODE": "verify-full", "PGSSLROOTCERT": File.authorities.inside]
-        case .service, .component: return
+        case .service:
+            let service = topology.desired.services.first { $0.name == container.service }
+            guard let kind = service?.kind, let known = Self.forServices[kind],
+                service?.usesDatabase == true
+            else { return }
+            variables = known
+        case .component: return
         }
         container.mounts.append(File.Holder.everybody.mount)
         container.labels[ObservedContainer.certificatesLabel] = mark
         container.environment.merge(variables.mapValues { DeclaredText($0) }) { own, _ in own }
     }
+
+    /// What has each of Supabase's services encrypt. Realtime checks nothing, as its tenant never does.
+    private static let forServices: [SupabaseKind: [String: String]] = {
+        let libpq = ["PGSSLMODE": "verify-full", "PGSSLROOTCERT": File.authorities.inside]
+        let node = ["PGSSLMODE": "verify-full", "NODE_EXTRA_CA_CERTS": File.authorities.inside]
+        return [
+            .rest: libpq, .auth: libpq, .storage: node, .realtime: ["DB_SSL": "true"],
+            .meta: node.merging(["PG_META_DB_SSL_MODE": "verify-full"]) { $1 },
+        ]
+    }()
 
     /// etcd compares the addresses in a peer's certificate with where it comes from, which docker changes. So it
     /// calls others with a certificate that has none.
@@ -66,17 +80,16 @@ extension TLS {
     static let curlOptions = ["--cacert", File.authorities.inside]
 }
 
-extension Desired {
-    /// Services that connect to this cluster by libpq or pgx, which take it from their variables.
-    func checksCertificates(_ name: ServiceName) -> Bool {
-        guard let service = services.first(where: { $0.name == name }),
-            service.kind == .rest || service.kind == .auth
-        else { return false }
-        return service.environment.values.flatMap(\.segments).contains {
+extension Service {
+    /// Whether it connects to this cluster, and not to some other one.
+    fileprivate var usesDatabase: Bool {
+        environment.values.flatMap(\.segments).contains {
             if case .database = $0 { true } else { false }
         }
     }
+}
 
+extension Desired {
     /// Of Patroni and etcd.
     var scheme: String { tls == nil ? "http" : "https" }
 }

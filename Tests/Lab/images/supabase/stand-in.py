@@ -50,16 +50,23 @@ def field_target(prefix, names):
     return target
 
 
+def tls(mode):
+    """Services that have no libpq use no TLS unless they are told to."""
+    return {"sslmode": mode or "disable", "sslrootcert": os.environ.get("NODE_EXTRA_CA_CERTS")}
+
+
 def target():
     if SERVICE == "rest":
         return url_target("PGRST_DB_URI")
     if SERVICE == "auth":
         return url_target("GOTRUE_DB_DATABASE_URL")
     if SERVICE == "storage":
-        return url_target("DATABASE_URL")
+        return {**url_target("DATABASE_URL"), **tls(os.environ.get("PGSSLMODE"))}
     names = {"host": "HOST", "port": "PORT", "user": "USER", "password": "PASSWORD",
              "dbname": "NAME"}
-    return field_target("PG_META_DB_" if SERVICE == "meta" else "DB_", names)
+    if SERVICE == "meta":
+        return {**field_target("PG_META_DB_", names), **tls(os.environ.get("PG_META_DB_SSL_MODE"))}
+    return {**field_target("DB_", names), **tls(os.environ.get("DB_SSL") == "true" and "require")}
 
 
 class Database:

@@ -61,21 +61,25 @@ extension Checks {
         }
     }
 
-    /// Where Postgres takes no connection without TLS, services that use none unless they are told to.
+    /// Where Postgres takes no connection without TLS, services that use none.
     mutating func plainServices() {
-        let view = root["postgres"]["environment"][PlainConnections.variable]
-        guard let text = view.text, SpiloSwitches.saysNo(text) else { return }
-        let names = [
-            ("realtime", "DB_SSL"), ("storage", "DATABASE_URL"), ("meta", "PG_META_DB_SSL_MODE"),
-        ].filter { name, variable in
+        let (variable, clients) = (PlainConnections.variable, root["tls"]["clients"])
+        let isRequired = desired.tls?.isRequired == true
+        let view = isRequired ? clients : root["postgres"]["environment"][variable]
+        guard isRequired || view.text.map(SpiloSwitches.saysNo) == true else { return }
+        // No variable has Realtime's tenant use TLS. `tls` tells the two others.
+        let told =
+            desired.tls == nil ? ["storage": "DATABASE_URL", "meta": "PG_META_DB_SSL_MODE"] : [:]
+        let names = ["realtime", "storage", "meta"].filter { name in
             let service = root["supabase"][name]
-            return service.isPresent && !service["environment"][variable].isPresent
-        }.map(\.0)
+            return service.isPresent
+                && told[name].map { !service["environment"][$0].isPresent } ?? (name == "realtime")
+        }
         guard !names.isEmpty else { return }
         warn(
             view.keyMark,
             "\(names.joined(separator: ", ")) would connect without TLS, which"
-                + " postgres.environment.\(PlainConnections.variable) refuses",
+                + " \(isRequired ? "tls.clients" : "postgres.environment.\(variable)") refuses",
             hint: "take it out: then only private networks may connect without TLS")
     }
 }
