@@ -76,6 +76,9 @@ let package = Package(
             resources: [
                 .embedInCode("Parts/Backups/archive.sh"),
                 .embedInCode("Parts/Backups/restore.sh"),
+                .embedInCode("Parts/Backups/restored_table.sh"),
+                .embedInCode("Parts/Postgres/Roles/catalog.sql"),
+                .embedInCode("Parts/Postgres/Roles/rights.sql"),
                 .embedInCode("Parts/Postgres/Database/compare_sorting.sh"),
                 .embedInCode("Parts/Postgres/Rollout/data_copy.sh"),
                 .embedInCode("Parts/Postgres/Database/database_dump.sh"),

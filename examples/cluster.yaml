@@ -57,6 +57,7 @@ nodes:
 secrets:
   superuser:   { env: PGPASSWORD_SUPERUSER }
   replication: { file: secrets/replication }        # relative to this file; one last newline is dropped
+  orders:      { env: ORDERS_PASSWORD }             # of a role under postgres.roles
   # Supabase's services find theirs by these names. The first four are the passwords of their roles.
   supabase_admin: { env: SUPABASE_ADMIN_PASSWORD }
   authenticator: { env: AUTHENTICATOR_PASSWORD }
@@ -103,6 +104,20 @@ postgres:
   # shows up on another one stops every apply. Default: all; new members then go to no server that has
   # only services, or only a HAProxy that others lack.
   nodes: [db-1, db-2, db-3]
+
+  # Optional. Databases and roles; those that are not named stay as they are. `NAME: drop` removes one.
+  databases:
+    orders: { owner: orders, extensions: [citext] }
+  roles:
+    orders: { password: { secret: orders } }
+    reports:
+      login: true                           # the default where it has a password
+      connections: 10
+      reads: [orders]                       # all tables, also later ones
+      writes: []                            # the same, and insert, update, delete
+      memberOf: [pg_monitor]
+      tls: true                             # refused without TLS
+      from: [198.51.100.0/24, servers]      # and from elsewhere; docs/roles.md explains `servers`
 
   # Optional. Names of members that are not pinned: PREFIX-1, PREFIX-2, …
   memberPrefix: postgres

@@ -48,6 +48,18 @@ package enum Digest {
         }
     }
 
+    /// PBKDF2 with HMAC-SHA-256: 32 bytes. SCRAM prescribes it.
+    package static func pbkdf2(
+        _ password: some Sequence<UInt8>, salt: [UInt8], rounds: Int32
+    ) -> [UInt8] {
+        let password = password.map { CChar(bitPattern: $0) }
+        return unsafe bytes(32) { output in
+            unsafe PKCS5_PBKDF2_HMAC(
+                password, Int32(password.count), salt, Int32(salt.count), rounds, EVP_sha256(), 32,
+                output) == 1
+        }
+    }
+
     private static func hmac(
         _ algorithm: OpaquePointer?, size: Int32, key: [UInt8], message: [UInt8]
     ) -> [UInt8] {

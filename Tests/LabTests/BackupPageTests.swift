@@ -56,9 +56,13 @@ extension LabTests {
             let line = try #require(log.split(separator: "\n").last { $0.contains("film") })
             let dropped = try Date(
                 line.prefix(19).replacing(" ", with: "T") + "Z", strategy: .iso8601)
+            let before = [Self.moment: (dropped - 1).formatted(.iso8601)]
+            let table = try page.type(
+                "matriarch restore cluster.yaml --to \(Self.moment) --table film", before)
+            #expect(table == "restored.film has 1000 rows\n")
+            try sql("DROP SCHEMA restored CASCADE")
             let copy = try page.type(
-                "matriarch restore cluster.yaml --to \(Self.moment) --as before-drop",
-                [Self.moment: (dropped - 1).formatted(.iso8601)])
+                "matriarch restore cluster.yaml --to \(Self.moment) --as before-drop", before)
 
             let place = try BackupTests.place(of: copy)
             let leader = ["postgres-1": try Lab.leader()]

@@ -27,7 +27,7 @@ extension World {
 
     /// - Parameters:
     ///   - name: a server, the service of a container (`haproxy@node-1` for one of several),
-    ///     `configuration` or `history`.
+    ///     `configuration`, `catalog` or `history`.
     ///   - change: fields of what it shows, by their names in `Observed`. A text is why it does not answer,
     ///     or one of these words: of a container its state, `removed`, or `lost` with its volume; of a server
     ///     `stopped` or `empty`.
@@ -36,6 +36,9 @@ extension World {
         let service = ServiceName(words[0])
         if name == "configuration" {
             observed.configuration = try reading(observed.configuration, changedBy: change)
+        } else if name == "catalog" {
+            observed.catalog = try reading(
+                observed.catalog ?? .known(ObservedCatalog()), changedBy: change)
         } else if name == "history" {
             observed.history = try reading(observed.history ?? .known([]), changedBy: change)
         } else if let node = desired.node(NodeName(name))?.name {

@@ -60,6 +60,32 @@ struct FileTests {
             DatabaseText.safeUpdate(in: "crm", isWanted: true), equals: "safe-update.sql")
     }
 
+    /// `Tests/Lab/test_roles.py` runs it on a real PostgreSQL.
+    @Test("the SQL of declared roles and databases, whole")
+    func roles() throws {
+        var topology = Fixture.singleNode
+        let roles: [String: Catalog.Role] = [
+            "shop": .init(password: "superuser", mayLogIn: true),
+            "web": .init(mayLogIn: true, connections: 5, groups: ["writes:shop"]),
+            "reports": .init(mayLogIn: true, groups: ["reads:shop"]),
+        ]
+        topology.desired.postgres.catalog = Catalog(
+            roles: roles, databases: ["shop": .init(owner: "shop", extensions: ["pgcrypto"])])
+        var secrets = Fixture.secrets
+        secrets.values["superuser"] = Secret("it's \\ schön")
+        let blueprint = try Blueprint(topology: topology, secrets: secrets)
+        let changes = roles.sorted { $0.key < $1.key }.compactMap {
+            RoleChange($0.key, $0.value, seen: nil, mark: nil)
+        }
+        try expect(
+            try GiveRoles(changes: changes).script(blueprint)
+                + GiveDatabase(name: "shop", isNew: true).statements(blueprint)
+                .replacing(ObservedCatalog.lackingRights, with: "RIGHTS\n"), equals: "roles.sql")
+        try expect(
+            DropRole(name: "shop", defaultsIn: ["shop"]).statements(blueprint),
+            equals: "drop-role.sql")
+    }
+
     /// `Tests/Lab/test_database.py` runs it on a real PostgreSQL.
     @Test("the SQL of a test row, whole")
     func testRow() throws {

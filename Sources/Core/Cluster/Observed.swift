@@ -22,6 +22,8 @@ package struct Observed: Equatable, Sendable, Codable {
     package var replayRates: [MemberName: ByteCount]?
     /// Asked for plans and for `status`, and while a member is cloned.
     package var activity: [MemberName: Reading<PostgresActivity>]?
+    /// Asked for plans of a manifest that declares roles or databases, or once did.
+    package var catalog: Reading<ObservedCatalog>?
     /// What each server notes of applies: who holds its lock, then the newest lines of its history; in no saved
     /// observation.
     package var applies: [NodeName: String]?
@@ -31,7 +33,7 @@ package struct Observed: Equatable, Sendable, Codable {
     package var key: String?
 
     private enum CodingKeys: String, CodingKey {
-        case nodes, members, views, history, configuration, etcd, components, replaying
+        case nodes, members, views, history, configuration, etcd, components, replaying, catalog
         // The first release would read `activity` as it knew it, and refuse the file.
         case activity = "postgres"
     }

@@ -1,13 +1,8 @@
 extension Desired {
     /// Asks a member that runs which databases it has, the largest first; `nil`: none runs.
     package func databaseNames(_ observed: Observed) -> Question<[String]>? {
-        let names = MemberNames(self, observed)
-        for member in postgres.members {
-            let container = observed.nodes[member.node]?.value?.containers.first {
-                names.name(of: $0, on: member.node) == member.name.rawValue && $0.state == .running
-            }
-            guard let id = container?.id else { continue }
-            return Question(on: member.node, within: .seconds(15), read: Self.databases) {
+        runningMember(observed).map { node, id in
+            Question(on: node, within: .seconds(15), read: Self.databases) {
                 """
                 exec docker exec -e PGAPPNAME=matriarch -e PGOPTIONS=\(Command.ownNames) \
                 \(try ShellWord.quote(id)) timeout 10 psql -X -q -w -A -t -U postgres \
@@ -15,6 +10,23 @@ extension Desired {
 
                 """
             }
+        }
+    }
+
+    /// Asks the same one for its roles, and for what these databases have.
+    package func catalog(of databases: [String], _ observed: Observed) -> Question<ObservedCatalog>?
+    {
+        runningMember(observed).map { ObservedCatalog.question(databases, in: $1, on: $0) }
+    }
+
+    /// The leader, where it runs.
+    private func runningMember(_ observed: Observed) -> (node: NodeName, id: String)? {
+        let names = MemberNames(self, observed)
+        for member in postgres.members.puttingLast({ $0.name != observed.leader }) {
+            let container = observed.nodes[member.node]?.value?.containers.first {
+                names.name(of: $0, on: member.node) == member.name.rawValue && $0.state == .running
+            }
+            if let container { return (member.node, container.id) }
         }
         return nil
     }

@@ -26,7 +26,7 @@ extension Observer {
                     complete.insert(.node(member.node))
                 }
             case .configuration, .history, .terms, .applies, .node, .activity, .vitals,
-                .activityOf, .vitalsOf, .leaderAccess, .extensions, .setup:
+                .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup:
                 break
             }
         }

@@ -84,6 +84,7 @@ package struct Observer: ReadingSource {
             await questions.ask([Pages.configuration.at(place)])
         }
         questions.apply(to: &result)
+        if parts.contains(.catalog) { result.catalog = await askCatalog(result) }
         // Dumps begin while a Patroni is waited for that does not answer.
         let outdated = parts.filter {
             guard case .vitalsOf(let name) = $0 else { return false }

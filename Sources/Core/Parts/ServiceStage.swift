@@ -26,9 +26,14 @@ struct ServiceStage: Stage {
             components += last
         }
         draft.services += components
-        let renewed = early.isEmpty ? database.renewPasswords(after: base + components) : early
+        var renewed = early.isEmpty ? database.renewPasswords(after: base + components) : early
+        // Its rules of access are in force before a role can log in.
+        let rules = draft.steps.filter {
+            if case .container(.reload, _, _) = $0.action { true } else { false }
+        }
+        renewed += CatalogStage(draft).give(after: base + components + renewed + rules.map(\.id))
         // Passwords that are renewed after the parts let services in.
-        let lockedOut = self.lockedOut
+        let lockedOut = self.lockedOut.union(CatalogStage(draft).lockedOut)
         for name in lockedOut.sorted() {
             draft.wait(
                 for: name,

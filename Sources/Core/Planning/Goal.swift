@@ -31,7 +31,11 @@ package enum Goal: Hashable, Sendable {
 
     /// What has to be asked for it, besides what every look brings.
     var needs: Set<ReadingNeed> {
-        if case .prepared(let setup) = self { [.setup(setup)] } else { [] }
+        switch self {
+        case .manifest: [.catalog]
+        case .prepared(let setup): [.setup(setup)]
+        default: []
+        }
     }
 
     /// What whoever asks for it accepts by that.

@@ -93,6 +93,7 @@ package enum Planner {
         ServiceStage(draft).plan()
         // What left the manifest, once all that replaces it is there.
         PruneStage(draft).plan()
+        CatalogStage(draft).takeAway()
         planParts(at: .last)
         // Problems that no step repairs, and what is worth knowing of the steps.
         AdviceStage(draft).add()

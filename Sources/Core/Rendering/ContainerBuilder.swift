@@ -110,6 +110,14 @@ struct ContainerBuilder {
         for (role, secret) in desired.components.all.flatMap({ type(of: $0).roles }) {
             database.passwordsOfParts[role] = password(secret, for: "the database role \(role)")
         }
+        for (role, name) in desired.postgres.catalog.roles.compactMapValues(\.password) {
+            guard case .known(let text) = password(name, for: "the database role \(role)"),
+                !Verifier.canBeMade(of: Secret(text.reveal()))
+            else { continue }
+            problems.insert(
+                "secret \(name) has a character that clients may write in another way; expected"
+                    + " ASCII for the password of \(role)")
+        }
         for role in DatabaseText.loginRoleNames where desired.hasSupabase {
             let name = SecretName(role)
             guard desired.secrets[name] != nil else { continue }

@@ -66,6 +66,8 @@ package enum ReadingNeed: Hashable, Sendable {
     case leaderAccess(MemberName)
     /// With `activity`: which extensions of the leader's databases are outdated.
     case extensions
+    /// With `patroni`: the leader's roles and databases, where a plan has to know them.
+    case catalog
     /// What each server lacks of that.
     case setup(ServerSetup)
 }

@@ -39,7 +39,7 @@ struct ImportCommand: AsyncParsableCommand {
         try options.checkOutput()
         let servers = try options.servers([server] + node)
         var search = ClusterSearch(at: servers, project: project)
-        let observed: Observed
+        var observed: Observed
         do {
             observed = try await search.run(look: ReadingSession.sight, agree: agree).observed
         } catch let problem as ImportProblem {
@@ -49,6 +49,11 @@ struct ImportCommand: AsyncParsableCommand {
         let databases = try await ReadingSession.using(known) { session in
             guard let question = known.databaseNames(observed) else { return [String]() }
             return await session.nodes.ask(question).value ?? []
+        }
+        if !databases.isEmpty, let question = known.catalog(of: databases, observed) {
+            observed.catalog = try await ReadingSession.using(known) {
+                await $0.nodes.ask(question)
+            }
         }
         let manifest = ImportedManifest(of: known, observed, databases: databases)
         guard manifest.problems.isEmpty else {

@@ -2,10 +2,15 @@ import Core
 
 /// Copies beside the cluster, and the old data that its servers keep.
 extension RestoreCommand {
+    struct MadeCopy {
+        var copy: RestoredCopy
+        var port: String
+    }
+
     func makeCopy(
-        of moment: String, _ source: Backups.Source, _ desired: Desired
-    ) async throws {
-        var (address, order) = ("", Question<[String]>?.none)
+        _ name: String, of moment: String, _ source: Backups.Source, _ desired: Desired
+    ) async throws -> MadeCopy {
+        var chosen: RestoredCopy?
         let said = try await BackupCommand.perform(desired, as: .init("restore")) { look in
             if let other = look.copies.first(where: { $0.name == name }) {
                 throw Failure(
@@ -13,21 +18,26 @@ extension RestoreCommand {
                         + " … --remove \(name). Or give this one another name by --as")
             }
             let copy = try RestoredCopy(of: source.size, in: look)
-            (address, order) = (copy.address, copy.order(of: name))
+            chosen = copy
             Console.complain(["restoring on \(copy.node)"])
             return (copy.node, try copy.keep(as: name, at: moment, from: from.map { "=\($0)" }))
         }
-        let port = said.split(separator: UInt8(ascii: "\n")).last.map {
-            String(decoding: $0, as: UTF8.self).safeForTerminal
+        guard let chosen, let port = said.split(separator: UInt8(ascii: "\n")).last else {
+            throw Failure("the server did not say where the copy answers; see matriarch status")
         }
+        return MadeCopy(copy: chosen, port: String(decoding: port, as: UTF8.self).safeForTerminal)
+    }
+
+    func tell(of made: MadeCopy, _ desired: Desired) async {
+        let (address, port) = (made.copy.address, made.port)
         Console.write(
             """
-            The copy \(name) answers at \(address), port \(port ?? "?"), with the passwords of that time:
-              psql -h \(address) -p \(port ?? "?") -U postgres \(desired.postgres.database)
+            The copy \(name) answers at \(address), port \(port), with the passwords of today:
+              psql -h \(address) -p \(port) -U postgres \(desired.postgres.database)
             To remove it: matriarch restore \(operation.manifest.manifest) --remove \(name)
 
             """)
-        await tellOfOrder(desired) { _ in order }
+        await tellOfOrder(desired) { _ in made.copy.order(of: name) }
     }
 
     /// Once the data is there: whether it is from before another order of text.

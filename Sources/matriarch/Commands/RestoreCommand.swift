@@ -12,6 +12,10 @@ struct RestoreCommand: AsyncParsableCommand {
               matriarch restore cluster.yaml --to 2026-12-22T14:03:00+01:00 --as early
               matriarch restore cluster.yaml --remove early
 
+            With --table it brings one table back beside the present one, as restored.film:
+
+              matriarch restore cluster.yaml --to 2026-12-22T14:03:00+01:00 --table film
+
             With --in-place the cluster itself goes back. Nobody can use it meanwhile. What it \
             has is kept, in the store and beside the restored data. This needs --accept data-loss.
 
@@ -40,7 +44,8 @@ struct RestoreCommand: AsyncParsableCommand {
     var to: String?
 
     @Option(
-        name: .customLong("as"), help: ArgumentHelp("What to call the copy.", valueName: "name"))
+        name: .customLong("as"),
+        help: ArgumentHelp("What to call the copy, or the schema for --table.", valueName: "name"))
     var name = "restored"
 
     @Option(
@@ -48,6 +53,14 @@ struct RestoreCommand: AsyncParsableCommand {
             "Data that the cluster had before, as `backup list` calls it. Default: its own.",
             valueName: "data"))
     var from: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Bring back this table alone, into a schema of its own.", valueName: "[schema.]name"))
+    var table: String?
+
+    @Option(help: ArgumentHelp("Where --table is. Default: the manifest's.", valueName: "name"))
+    var database: String?
 
     @Flag(help: "Take the whole cluster back, in place of a copy beside it.")
     var inPlace = false
@@ -75,6 +88,9 @@ struct RestoreCommand: AsyncParsableCommand {
         guard !inPlace || to != nil else {
             throw ValidationError("--in-place needs --to")
         }
+        guard table == nil ? database == nil : to != nil && !inPlace else {
+            throw ValidationError("--table needs --to and no --in-place; --database needs --table")
+        }
         if let to, to != "latest", Moments.seconds(of: to) == nil {
             throw ValidationError(
                 "\(to) is no moment with its zone, such as 2026-12-22T14:03:00+01:00")
@@ -94,13 +110,17 @@ struct RestoreCommand: AsyncParsableCommand {
             return Console.write(
                 forget
                     ? "data.aside-… of every member would be deleted, also what `recover` has kept.\n"
-                    : "A copy would be made or removed beside the cluster, which stays as it is.\n")
+                    : table != nil
+                        ? "A table would be added to the schema \(name), by way of a copy.\n"
+                        : "A copy would be made or removed beside the cluster, which stays as it is.\n"
+            )
         }
         if forget { return try await removeOldData(desired) }
         if let remove { return try await removeCopy(remove, desired) }
         let moment = to ?? "latest"
         let source = try await check(moment, from.map { "=\($0)" }, desired)
-        try await makeCopy(of: moment, source, desired)
+        if let table { return try await bringBack(table, at: moment, source, desired) }
+        await tell(of: try await makeCopy(name, of: moment, source, desired), desired)
     }
 
     /// Before anything stops or is made: whether the store has it. What was committed a moment ago has to

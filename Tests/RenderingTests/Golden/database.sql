@@ -26,7 +26,7 @@ WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'supabase_admin')
 SELECT 'CREATE ROLE authenticator LOGIN NOINHERIT; ALTER ROLE authenticator SET lock_timeout = ''8s''; ALTER ROLE authenticator SET statement_timeout = ''8s'''
 WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'authenticator')
 \gexec
-ALTER ROLE authenticator PASSWORD  E'it''s\\me';
+ALTER ROLE "authenticator" PASSWORD 'SCRAM-SHA-256$4096:6DMlYx7PXvVjBqZWiThPMg==$+wO03el8PJ2oyvKz0byPdQOL1PySlTsw0wTClP+mzyE=:IPQVKRVbqWQ19ZzPa+cB3xPhJNqJEc3CMz1OQ3BSdRA=';
 SELECT 'CREATE ROLE supabase_auth_admin LOGIN NOINHERIT CREATEROLE; ALTER ROLE supabase_auth_admin SET idle_in_transaction_session_timeout = ''60s'''
 WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'supabase_auth_admin')
 \gexec

@@ -32,6 +32,7 @@ struct Checks {
         parameters()
         environments()
         plainServices()
+        catalog()
         volumes()
         images()
         disks()

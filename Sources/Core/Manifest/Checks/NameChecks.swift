@@ -55,6 +55,7 @@ extension Checks {
         var used: Set<String> = [Postgres.patroniSecret.rawValue]
         used.formUnion(desired.components.all.flatMap(\.secretNames).map(\.rawValue))
         var named = components.flatMap { ownSecrets($0.view, $0.path) }
+        named += ownSecrets(root["postgres"]["roles"], "postgres.roles")
         for (path, view) in parts {
             for (variable, value) in view["environment"].entries {
                 named += secretNames(value).map {
@@ -65,7 +66,8 @@ extension Checks {
             }
         }
         used.formUnion(named.map(\.name))
-        for secret in named where !known.contains(secret.name) {
+        let declared = Set(known)
+        for secret in named where !declared.contains(secret.name) {
             error(
                 secret.mark,
                 "\(secret.path) names the secret \(secret.name.shown), which is not declared",

@@ -11,6 +11,9 @@ package struct RestoredCopy: Sendable {
     private let data: String?
     /// The order of texts that the data's indexes have.
     private let hasOldLocales: Bool
+    /// The container of a member on that server, and the roles that may not come to a copy.
+    private let member: String
+    private let closedRoles: [String]
 
     /// On the server with the most room for it, and not beside the leader where another one will do.
     /// - Parameter size: of the backup that it takes; `nil`: the newest one.
@@ -35,7 +38,7 @@ package struct RestoredCopy: Sendable {
                 let container = seen.containers.first(where: { $0.id == place.container })
             else { return nil }
             return Server(
-                node: place.node, free: free, image: container.imageID,
+                node: place.node, free: free, image: container.imageID, member: container.id,
                 hasOldLocales: container.variable("USE_OLD_LOCALES")?.reveal() == "true",
                 hasLeader: place.node == leaders)
         }
@@ -56,7 +59,8 @@ package struct RestoredCopy: Sendable {
         }
         (node, image, project) = (best.node, best.image, desired.project)
         data = backups.data
-        hasOldLocales = best.hasOldLocales
+        (hasOldLocales, member) = (best.hasOldLocales, best.member)
+        closedRoles = desired.postgres.catalog.roles.filter(\.value.hasRules).keys.sorted()
         let server = desired.node(best.node)
         address = server?.advertisedAddress ?? best.node.rawValue
         // As open as the members are.
@@ -72,6 +76,7 @@ package struct RestoredCopy: Sendable {
         var node: NodeName
         var free: ByteCount
         var image: String
+        var member: String
         var hasOldLocales: Bool
         var hasLeader: Bool
     }
@@ -80,7 +85,8 @@ package struct RestoredCopy: Sendable {
     package func prove() throws(UnquotableText) -> Command {
         let container = try ShellWord.quote("\(project.name)-\(Self.proof)")
         let node = try ShellWord.quote(node.rawValue)
-        let start = try run(Self.proof, "--rm", "prove \(ShellWord.quote(data ?? ""))")
+        let start = try run(
+            Self.proof, "--rm", Self.asPostgres, "prove \(ShellWord.quote(data ?? ""))")
         return Command(
             "restore the newest backup and check it",
             preluded: """
@@ -110,6 +116,7 @@ package struct RestoredCopy: Sendable {
             "copy-\(name)",
             "--detach --shm-size 256m --volume \(container):/home/postgres/pgdata"
                 + " --publish \(try ShellWord.quote(publishing))\"$port\":5432",
+            Self.asPostgres(by: "sh -c \(ShellWord.quoted(CopyLogins.serve)) sh "),
             "serve \(Backups.target(moment, in: place ?? data))")
         return Command(
             "restore a copy called \(name)",
@@ -119,6 +126,7 @@ package struct RestoredCopy: Sendable {
                     "--remove \(name). Or give this one another name by --as" >&2
                   exit 1
                 fi
+                \(try CopyLogins.hand(from: member, but: closedRoles, to: container, by: image))\
                 # Two copies that begin at once take one port after the other.
                 exec 9<\(try ShellWord.quote(project.directory + "/backups/archive"))
                 flock 9
@@ -132,7 +140,7 @@ package struct RestoredCopy: Sendable {
                   mkfifo -m 600 "$lines"
                   docker logs --follow \(container) >"$lines" 2>&1 &
                   follower=$! found=0
-                  grep -q 'ready to accept connections' "$lines" || found=1
+                  grep -q '\(CopyLogins.ready)' "$lines" || found=1
                   kill "$follower" 2>/dev/null || :
                   rm "$lines"
                   return "$found"
@@ -151,6 +159,9 @@ package struct RestoredCopy: Sendable {
 
                 """, limit: MakeBackup.limit)
     }
+
+    /// As docker calls one that `keep` has made.
+    package func container(_ name: String) -> String { Self.container(name, project) }
 
     /// Of one that `keep` has made.
     package func order(of name: String) -> Question<[String]> {
@@ -201,14 +212,14 @@ package struct RestoredCopy: Sendable {
 
     /// - Parameter command: of the archive program.
     private func run(
-        _ name: String, _ options: String, _ command: String
+        _ name: String, _ options: String, _ program: String, _ command: String
     ) throws(UnquotableText) -> String {
         let folder = try ShellWord.quote("\(project.directory)/backups:\(Backups.folder):ro")
         return """
             docker run --name \(try ShellWord.quote("\(project.name)-\(name)")) --cpu-shares 128 \
             --env USE_OLD_LOCALES=\(hasOldLocales) \
             \(options) --volume \(folder) --entrypoint sh \(try ShellWord.quote(image)) \
-            -c \(ShellWord.quoted(Self.asPostgres)) sh \(command)
+            -c \(ShellWord.quoted(program)) sh \(command)
             """
     }
 
@@ -231,13 +242,18 @@ package struct RestoredCopy: Sendable {
         }
     }
 
-    static let asPostgres = """
+    static let asPostgres = asPostgres(by: "")
+
+    /// - Parameter starter: what stands before the archive program.
+    private static func asPostgres(by starter: String) -> String {
+        """
         \(SetDataAside.unpacking)
         home=/home/postgres/pgdata
         mkdir -p $home/pgroot && chown -R postgres $home
         export PGDATA=$home/pgroot/data
-        exec setpriv --reuid postgres --regid postgres --init-groups \(Backups.program) "$@"
+        exec setpriv --reuid postgres --regid postgres --init-groups \(starter)\(Backups.program) "$@"
         """
+    }
 }
 
 extension Look {

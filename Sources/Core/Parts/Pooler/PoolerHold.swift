@@ -76,8 +76,13 @@ struct PoolerPause {
     /// PAUSE cuts off logins to the leader that are under way. PgBouncer then takes the leader for broken, and
     /// refuses clients after the pause. So no pool may grow any more, until `watch` has the settings read again, and
     /// it waits for the last login. A pause may also come late, after its end.
+    ///
+    /// The leader is asked as PgBouncer itself does it: left alone, psql tries again without TLS during a switchover.
     private var pause: String {
         """
+        trusted=$(sed -n '/^server_tls_sslmode = verify-full/,$ s/^server_tls_ca_file = //p' \
+        \(PoolerText.folder)/write.ini 2> /dev/null)
+        [ -z "$trusted" ] || export PGSSLMODE=verify-full PGSSLROOTCERT="$trusted"
         ask() {
           timeout 1 psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
         -U \(Pooler.role) -d "$1" -c '\(Self.leaderStart)' 2> /dev/null

@@ -108,13 +108,16 @@ struct PoolerText {
     /// By the rules of HAProxy: strangers need TLS. `md5` takes SCRAM secrets, too.
     private var rules: String {
         let address = ContainerAddress(Pooler.service, on: node)
-        guard topology.desired.leavesPlainConnections, topology.needsTLS(address, .component)
-        else { return "host all all all md5\n" }
-        return "hostssl all all all md5\n"
-            + PlainConnections.networks(of: topology.desired).map {
-                "hostnossl all all \($0) md5\n"
-            }
-            .joined()
+        let isClosed =
+            topology.desired.leavesPlainConnections && topology.needsTLS(address, .component)
+        let plain = isClosed ? PlainConnections.networks(of: topology.desired) : ["all"]
+        let roles = RoleRules(topology.desired)
+        let others =
+            isClosed
+            ? ["hostssl all all all md5"] + plain.map { "hostnossl all all \($0) md5" }
+            : ["host all all all md5"]
+        return (roles.lines(plain: plain, docker: roles.networksOfServices) + others)
+            .map { $0 + "\n" }.joined()
     }
 
     /// The container ends with the write process. At its stop both let transactions end: PgBouncer does so at INT,

@@ -15,7 +15,10 @@ struct InPlaceStage: Stage {
                 last = [
                     draft.add(
                         "reload:\(address.service)@\(address.node)",
-                        .container(.reload(), address, role), because: settings.map(\.cause),
+                        .container(.reload(), address, role),
+                        because: settings.flatMap {
+                            RoleRules.causes(of: $0, in: situation.desired)
+                        },
                         after: draft.prepared + draft.etcd + last, guards: [.clusterSettled],
                         done: .commandSucceeded, limit: .seconds(660))
                 ]

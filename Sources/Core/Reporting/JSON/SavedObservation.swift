@@ -26,7 +26,7 @@ package struct SavedObservation: Equatable, Sendable {
         self.cluster = cluster
         self.observed = observed.quotingLogs(by: observed.redactor())
             .withDigests(under: key, isForOthers: isForOthers)
-        if isForOthers { self.observed.activity = nil }
+        if isForOthers { (self.observed.activity, self.observed.catalog) = (nil, nil) }
     }
 
     /// - Throws: what is wrong with the file, for people.

@@ -46,7 +46,8 @@ struct ChangePasswords: Action.Task {
         var logins: [String: JSONValue] = [:]
         for user in users {
             guard let password = passwords[user]?.reveal() else { continue }
-            sql += "ALTER ROLE \(user.name) PASSWORD \(DatabaseText.literal(password));\n"
+            sql += Verifier.statement(
+                Secret(password), for: user.name, in: facts.topology.desired.name)
             logins["\(user)"] = .object(["password": .string(password)])
         }
         let told = JSONValue.object(["logins": .object(logins)]).canonicalText

@@ -123,7 +123,7 @@ struct DatabaseStage: Stage {
             done: .commandSucceeded, limit: .seconds(300), contents: contents)
     }
 
-    private var isImageDue: Bool {
+    var isImageDue: Bool {
         situation.topology.members.contains { member in
             guard case .present(_, let changes) = situation.standing(member.address)
             else { return false }

@@ -63,18 +63,20 @@ struct DatabaseText {
             "supabase_privileged_role", "supabase_read_only_user", "supabase_realtime_admin",
             "supabase_replication_admin",
         ].map { Role(name: $0, attributes: "NOLOGIN NOINHERIT") }
+    static let roleNames = Set((loginRoles + groupRoles + namedRoles).map(\.name))
     /// With their owners.
     static let schemas: KeyValuePairs = [
         "auth": "supabase_auth_admin", "storage": "supabase_storage_admin",
         "_realtime": "supabase_admin", "extensions": "postgres",
     ]
-    private static let extensions = ["pgcrypto", "uuid-ossp"]
+    static let extensions = ["pgcrypto", "uuid-ossp"]
 
     /// Idempotent: for `psql` as superuser on the leader, connected to the database `postgres`.
     var script: DeclaredText {
         guard withheld.isEmpty, let logins = loginsOfParts else { return .withheld }
         let text =
-            Self.settings + createDatabase + (hasSupabase ? supabase : "") + statements + logins
+            Self.settings + Self.create(database: database) + (hasSupabase ? supabase : "")
+            + statements + logins
         return passwords.isEmpty && logins.isEmpty
             ? DeclaredText(text) : DeclaredText(sensitive: Secret(text))
     }
@@ -100,14 +102,14 @@ struct DatabaseText {
         """
     }
 
-    private var connect: String {
-        "\\connect -reuse-previous=on \(Self.address(database))\n" + Self.settings
+    static func connect(to database: String) -> String {
+        "\\connect -reuse-previous=on \(address(database))\n" + settings
     }
 
     /// What parts make in the database.
     var statements: String {
         let all = topology.desired.components.all.map { $0.statements(topology) }.joined()
-        return all.isEmpty ? "" : connect + all
+        return all.isEmpty ? "" : Self.connect(to: database) + all
     }
 
     /// Not among the statements, which servers note; `nil`: one is withheld.
@@ -115,7 +117,7 @@ struct DatabaseText {
         var sql = ""
         for (role, password) in passwordsOfParts.sorted(by: { $0.key < $1.key }) {
             guard case .known(let text) = password else { return nil }
-            sql += "ALTER ROLE \(role) PASSWORD \(Self.literal(text.reveal()));\n"
+            sql += Verifier.statement(Secret(text.reveal()), for: role, in: topology.desired.name)
         }
         return sql
     }
@@ -123,13 +125,13 @@ struct DatabaseText {
     /// Beside what was prepared, so that statements which change run once more.
     static let noteOfStatements = ServerNote<String>("state/statements.json")
 
-    private var createDatabase: String {
-        Self.run(
-            "CREATE DATABASE \(Self.identifier(database))",
-            where: "NOT EXISTS (SELECT FROM pg_database WHERE datname = \(Self.literal(database)))")
+    static func create(database: String) -> String {
+        run(
+            "CREATE DATABASE \(identifier(database))",
+            where: "NOT EXISTS (SELECT FROM pg_database WHERE datname = \(literal(database)))")
     }
 
-    private static func run(_ statement: String, where condition: String) -> String {
+    static func run(_ statement: String, where condition: String) -> String {
         "SELECT \(literal(statement))\nWHERE \(condition)\n\\gexec\n"
     }
 
@@ -138,7 +140,7 @@ struct DatabaseText {
         for role in Self.groupRoles + Self.loginRoles + Self.namedRoles { sql += create(role) }
         sql += "GRANT anon, authenticated, service_role TO authenticator;\n"
         sql += "GRANT authenticator TO supabase_storage_admin;\n"
-        sql += connect + schemas
+        sql += Self.connect(to: database) + schemas
         sql += """
             GRANT CREATE ON DATABASE \(Self.identifier(database)) TO supabase_auth_admin, \
             supabase_storage_admin;
@@ -188,7 +190,7 @@ struct DatabaseText {
             "CREATE ROLE \(role.name) \(role.attributes)" + settings.joined(),
             where: "NOT EXISTS (SELECT FROM pg_roles WHERE rolname = \(Self.literal(role.name)))")
         if let password = passwords[role.name] {
-            sql += "ALTER ROLE \(role.name) PASSWORD \(Self.literal(password.reveal()));\n"
+            sql += Verifier.statement(password, for: role.name, in: topology.desired.name)
         }
         return sql
     }

@@ -13,7 +13,7 @@ own="$own|(FUNCTION user_management|(ACL|COMMENT) user_management FUNCTION) ($ow
 own="$own|ACL public FUNCTION pg_stat_statements_reset\(.*\)"
 # Its functions need them, so --clean cannot drop them.
 own_extensions='(|COMMENT - )EXTENSION (- )?(pg_stat_statements|pg_stat_kcache|set_user)'
-own_in_postgres='(|ACL - |COMMENT - )SCHEMA (- )?(zmon_utils|cron)|[A-Z ]+ (zmon_utils|cron)'
+own_in_postgres='(|ACL - |COMMENT - )SCHEMA (- )?(zmon_utils|cron|matriarch)|[A-Z ]+ (zmon_utils|cron|matriarch)'
 own_in_postgres="$own_in_postgres|(|ACL - )(FOREIGN )?SERVER (- )?pglog|(|COMMENT - )EXTENSION (- )?pg_cron"
 own_in_postgres="$own_in_postgres|[A-Z ]+ public (TABLE )?(postgres_log|failed_authentication)[_0-9]*"
 
@@ -26,7 +26,7 @@ count_tables() { # DATABASE [CONDITION]
         AND relnamespace NOT IN (SELECT oid FROM pg_namespace
             WHERE nspname IN ('pg_catalog', 'information_schema', 'pg_toast'))
         AND (current_database(), relnamespace::regnamespace::text, relname)
-            <> ('postgres', 'public', 'postgres_log')
+            NOT IN (('postgres', 'public', 'postgres_log'), ('postgres', 'matriarch', 'declared'))
         AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass
             AND objid = pg_class.oid AND deptype = 'e')"
 }

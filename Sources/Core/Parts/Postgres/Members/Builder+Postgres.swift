@@ -20,7 +20,8 @@ extension Builder {
             configuration: configuration(view),
             spiloConfiguration: object(view["spiloConfiguration"]),
             tags: tags(view), deleteVolumes: view["deleteVolumes"].bool ?? standard.deleteVolumes,
-            exposesPatroni: view["exposePatroni"].bool ?? standard.exposesPatroni)
+            exposesPatroni: view["exposePatroni"].bool ?? standard.exposesPatroni,
+            catalog: Catalog(view))
     }
 
     private func member(_ name: String, _ view: View) -> PinnedMember {

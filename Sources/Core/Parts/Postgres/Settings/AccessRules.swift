@@ -83,7 +83,7 @@ struct AccessRules {
         return network.count == own.count && network.prefix(known) == own.prefix(known)
     }
 
-    private static func bits(_ address: String) -> [Bool]? {
+    static func bits(_ address: String) -> [Bool]? {
         if let numbers = address.numbersOfIPv6 {
             return numbers.flatMap { number in (0..<16).map { number >> (15 - $0) & 1 == 1 } }
         }

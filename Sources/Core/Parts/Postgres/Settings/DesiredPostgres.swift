@@ -31,6 +31,7 @@ package struct Postgres: Hashable, Sendable {
     package var deleteVolumes = false
     /// Publish Patroni's REST API on every address. Changes need a password there.
     package var exposesPatroni = false
+    package var catalog = Catalog()
     /// The password for changes by Patroni's REST API: the manifest's secret of this name, or one that
     /// is made from the superuser's.
     package static let patroniSecret: SecretName = "patroni"
@@ -51,7 +52,8 @@ package struct Postgres: Hashable, Sendable {
 extension Postgres: Part {
     package var secretNames: Set<SecretName> {
         members.reduce(environment.secretNames) { $0.union($1.environment.secretNames) }
-            .union([superuserSecret, replicationSecret, Self.patroniSecret])
+            .union([superuserSecret, replicationSecret, Self.patroniSecret]).union(
+                catalog.secretNames)
     }
 
     package func containers(of members: [PlacedMember], in _: Desired) -> [DeclaredContainer] {

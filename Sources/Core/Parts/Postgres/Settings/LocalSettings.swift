@@ -58,6 +58,9 @@ struct LocalSettings: Codable, Equatable {
         where new["postgresql"]?[key] != nil {
             postgres[key] = nil
         }
+        if postgres["pg_hba"]?.array?.contains(.string(RoleRules.standIn)) == true {
+            postgres["pg_hba"] = nil
+        }
         var parameters = postgres["parameters"]?.object ?? [:]
         parameters[monitorAddress] = nil
         postgres["parameters"] = parameters.isEmpty ? nil : .object(parameters)

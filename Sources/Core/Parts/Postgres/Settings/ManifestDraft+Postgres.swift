@@ -10,10 +10,11 @@ extension ManifestDraft {
             image: image(of: places), resources: same(places.map { limits(of: $0) }),
             tags: tags(of: places))
         let ports = ports(of: places)
+        let main = database()
 
         let fields =
             [
-                .init("image", common.image), .init("database", database()),
+                .init("image", common.image), .init("database", main),
                 .init("replicas", max(0, places.count - 1)),
                 prefix(of: known.postgres.members.map(\.name)).map { .init("memberPrefix", $0) },
                 .init(
@@ -32,7 +33,7 @@ extension ManifestDraft {
                     ? .init(key: "exposePatroni", value: .literal("true")) : nil,
                 .init("tags", optional: common.tags), configuration(), localSettings(of: places),
             ] as [ManifestTree.Field?]
-        return .init("postgres", fields.compactMap(\.self))
+        return .init("postgres", (fields + catalogBlocks(main: main, places)).compactMap(\.self))
     }
 
     /// What a member need not say of itself.

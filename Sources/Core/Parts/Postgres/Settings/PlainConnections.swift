@@ -36,7 +36,8 @@ enum PlainConnections {
 }
 
 extension ContainerBuilder {
-    /// Rules of access for a member that others than private networks reach; `nil`: Spilo's own will do.
+    /// Rules of access for a member that others than private networks reach, or where roles have some; `nil`:
+    /// Spilo's own will do.
     func accessRules(
         of member: PlacedMember, _ environment: [String: DeclaredText]
     ) -> [String]? {
@@ -47,13 +48,22 @@ extension ContainerBuilder {
             return text.reveal()
         }
         let variable = PlainConnections.variable
-        guard topology.needsTLS(member.address, .postgres(member.name)), value(variable) != nil
-        else { return nil }
+        let takesPlain = value(variable) != nil
+        let isClosed = takesPlain && topology.needsTLS(member.address, .postgres(member.name))
+        let roles = RoleRules(desired)
+        guard isClosed || !roles.isEmpty else { return nil }
         let isDeclared = desired.postgres.environment(of: member.pin)[variable] != nil
-        return PlainConnections.rules(
-            // Docker's network may be another than the usual ones.
-            for: isDeclared ? ["all"] : PlainConnections.networks(of: desired) + ["samenet"],
-            people: value("PAM_OAUTH2") == nil ? nil : value("HUMAN_ROLE") ?? "zalandos")
+        // Docker's network may be another than the usual ones.
+        let plain =
+            isClosed && !isDeclared
+            ? PlainConnections.networks(of: desired) + [RoleRules.ownNetwork]
+            : takesPlain ? ["all"] : []
+        let rules = PlainConnections.rules(
+            for: plain, people: value("PAM_OAUTH2") == nil ? nil : value("HUMAN_ROLE") ?? "zalandos"
+        )
+        guard !roles.isEmpty else { return rules }
+        return roles.lines(plain: plain, docker: [RoleRules.ownNetwork]) + [RoleRules.end]
+            + (isClosed ? [] : [RoleRules.standIn]) + rules
     }
 }
 
@@ -139,7 +149,7 @@ extension ObservedNode {
             $0.key == Project.composePath || EnvironmentFile.service(of: $0.key) != nil
         }.values.map(\.content)
         return texts.contains { $0.holds("SPILO_CONFIGURATION") }
-            && !texts.contains { $0.holds("pg_hba") }
+            && !texts.contains { $0.holds("pg_hba") && !$0.holds(RoleRules.standIn) }
     }
 }
 
@@ -152,7 +162,7 @@ extension ObservedContainer {
         case .plain(let text)? where text.isEmpty: return false
         default:
             guard case .plain(let text)? = environment["SPILO_CONFIGURATION"],
-                text.reveal().holds("pg_hba")
+                text.reveal().holds("pg_hba"), !text.reveal().holds(RoleRules.standIn)
             else { return true }
             let settings = JSONValue(spiloConfiguration: text.reveal())
             return settings?["postgresql"]?["pg_hba"] == nil

@@ -178,6 +178,10 @@ try:
 except (OSError, ValueError):
     turn = 10
 settings.pop("tags", None)
+# Roles that had rules when the container was made may have none now. See RoleRules.swift.
+first, end = settings.get("postgresql", {}).get("pg_hba") or [], "# The rules above are those of postgres.roles."
+if end in first:
+    del first[:first.index(end) + 1]
 merge(settings, new)
 for kind in ("etcd3", "etcd"):
     if kind in settings:

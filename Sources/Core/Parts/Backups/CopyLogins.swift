@@ -1,0 +1,60 @@
+/// Who may log in to a restored copy: those who may log in to the cluster today, with today's passwords. A backup
+/// has roles that were dropped since, and passwords that have leaked.
+enum CopyLogins {
+    /// The copy's last line before clients may come.
+    static let ready = "the copy has the logins of today"
+    private static let file = "/home/postgres/pgdata/logins.sql"
+
+    /// Lines of a script that put them into the copy's volume, before it starts.
+    /// - Parameters:
+    ///   - member: the id of a container on that server.
+    ///   - closed: roles with rules of access, which a copy does not have.
+    ///   - volume: as a word of the shell.
+    static func hand(
+        from member: String, but closed: [String], to volume: String, by image: String
+    ) throws(UnquotableText) -> String {
+        let names = closed.map(DatabaseText.literal).joined(separator: ", ")
+        let query = """
+            SELECT format('UPDATE pg_authid SET rolcanlogin = true, rolpassword = %L, rolvaliduntil = %L, '
+              'rolsuper = rolsuper AND %L WHERE rolname = %L;', rolpassword, rolvaliduntil, rolsuper, rolname)
+            FROM pg_authid WHERE rolcanlogin AND rolname <> ALL (ARRAY[\(names)]::text[])
+            """
+        return """
+            logins=$(docker exec -e PGAPPNAME=matriarch -e PGOPTIONS=\(Command.ownNames) \
+            \(try ShellWord.quote(member)) psql -X -q -w -A -t -U postgres -d postgres \
+            -c \(ShellWord.quoted(query)))
+            printf '%s%s\\n' \(ShellWord.quoted(first)) "$logins" | docker run --rm -i --network none \
+            --log-driver none --volume \(volume):/home/postgres/pgdata --entrypoint sh \
+            \(try ShellWord.quote(image)) -c 'umask 077; cat > \(file)'
+
+            """
+    }
+
+    private static let first =
+        DatabaseText.settings + "UPDATE pg_authid SET rolcanlogin = false, rolpassword = NULL;\n"
+
+    /// For `sh -c`, with the archive program and its arguments. Until the logins are in place, the copy has no
+    /// rule that lets anybody in over the network. Postgres takes a child's failure for a crash.
+    static let serve = """
+        archive=$1 notes=${PGDATA%/*}/backup
+        shift 2
+        if [ -e \(file) ]; then
+          [ -e "$notes-restored.json" ] || is_copy=1 "$archive" restore "$@" || exit
+          sed -i 's/^host /#&/' "$notes-hba.conf"
+          (
+            export PGHOST="$notes-socket"
+            until pg_isready -q; do sleep 0.1; done
+            if psql -X -q -w -1 -v ON_ERROR_STOP=1 -v VERBOSITY=terse -U postgres -f \(file) \
+        > "$notes-logins.log" 2>&1
+            then
+              sed -i 's/^#host /host /' "$notes-hba.conf" && kill -HUP $$ && rm \(file)
+              echo '\(ready)'
+            else
+              kill -INT $$
+            fi
+            exit 0
+          ) &
+        fi
+        exec "$archive" serve "$@"
+        """
+}

@@ -1,0 +1,58 @@
+# One table of a restored copy, brought into a schema of its own on the leader. See RestoredTable.swift.
+#
+#   check DATABASE SCHEMA TABLE   on the leader: whether its place is free
+#   write DATABASE SCHEMA TABLE   in the copy: the table as one transaction of SQL, to standard output
+#   read DATABASE                 on the leader: runs that
+set -eu
+export PGCLIENTENCODING=UTF8 PGOPTIONS='--search_path=pg_catalog --client_min_messages=warning'
+database=$2 schema=${3:-} table=${4:-}
+sql() {
+    psql -X -q -w -A -t -v ON_ERROR_STOP=1 -v VERBOSITY=terse -v schema="$schema" -v table="$table" \
+        -U postgres -d "$database"
+}
+refuse() { [ -z "$1" ] || { echo "matriarch: $1" >&2; exit 3; }; }
+
+case $1 in
+check)
+    problem=$(sql << 'END'
+SELECT format('the schema %I is there already, and not of a restore. Name another one by --as', nspname)
+FROM pg_namespace WHERE nspname = :'schema'
+  AND obj_description(oid, 'pg_namespace') IS DISTINCT FROM 'Restored by Matriarch'
+UNION ALL
+SELECT format('%s is there already. Drop it, or name another schema by --as', pg_class.oid::regclass)
+FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace, parse_ident(:'table') AS parts
+WHERE nspname = :'schema' AND relname = parts[cardinality(parts)]
+LIMIT 1;
+END
+    )
+    refuse "$problem"
+    ;;
+write)
+    export PGHOST=/home/postgres/pgdata/pgroot/backup-socket
+    find="SET search_path = pg_catalog, public;
+        SELECT min(oid) AS found FROM pg_class WHERE oid = to_regclass(:'table') AND relkind IN ('r', 'p', 'm')"
+    found=$(echo "$find" | sql)
+    [ "$found" ] || refuse "$database had no table $table at that time"
+    sql << END
+$find \gset
+RESET search_path;
+SET datestyle = ISO; SET intervalstyle = postgres; SET extra_float_digits = 3;
+SELECT oid::regclass AS source, format('%I.%I', :'schema', relname) AS target, pg_get_userbyid(relowner) AS owner
+FROM pg_class WHERE oid = :found \gset
+SELECT format(\$\$BEGIN;
+CREATE SCHEMA IF NOT EXISTS %1\$I;
+COMMENT ON SCHEMA %1\$I IS 'Restored by Matriarch';
+CREATE TABLE %2\$s (%3\$s);
+SELECT format('REVOKE ALL ON %%s FROM %%s', oid::regclass, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+FROM pg_class, aclexplode(relacl) WHERE oid = %2\$L::regclass AND grantee <> relowner GROUP BY 1 \gexec
+SELECT format('ALTER TABLE %%s OWNER TO %%I; GRANT USAGE ON SCHEMA %%I TO %%2\$I', %2\$L, rolname, %1\$L)
+FROM pg_roles WHERE rolname = %4\$L \gexec
+COPY %2\$s FROM STDIN;\$\$, :'schema', :'target',
+  string_agg(format('%I %s', attname, format_type(atttypid, atttypmod)), ', ' ORDER BY attnum), :'owner')
+FROM pg_attribute WHERE attrelid = :found AND attnum > 0 AND NOT attisdropped;
+COPY (TABLE :source) TO STDOUT;
+SELECT format(E'\\\\.\nCOMMIT;\nSELECT format(''%%s has %%s rows'', %1\$L, count(*)) FROM %1\$s;', :'target');
+END
+    ;;
+read) sql ;;
+esac

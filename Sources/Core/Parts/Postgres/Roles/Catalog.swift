@@ -1,0 +1,158 @@
+/// `postgres.roles` and `postgres.databases`. What they don't name is never compared (`docs/decisions/0025`).
+package struct Catalog: Hashable, Sendable {
+    var roles: [String: Role] = [:]
+    var databases: [String: Database] = [:]
+    /// Those that have the word `drop`.
+    var droppedRoles: [String] = []
+    var droppedDatabases: [String] = []
+
+    struct Role: Hashable, Sendable {
+        var password: SecretName?
+        /// `nil`: as it is; a new one may not.
+        var mayLogIn: Bool?
+        var connections: Int?
+        /// The roles that it is a member of, also for `reads` and `writes`.
+        var groups: Set<String> = []
+        /// Networks, and the word `servers`; `nil`: it may come from wherever others may.
+        var from: [String]?
+        var needsTLS = false
+
+        var hasRules: Bool { from != nil || needsTLS }
+    }
+
+    struct Database: Hashable, Sendable {
+        var owner: String?
+        var extensions: Set<String> = []
+    }
+
+    /// A role for each database has the rights, and others are its members. So tables don't list them all.
+    enum Right: String, CaseIterable {
+        case reads, writes
+
+        func group(of database: String) -> String { "\(rawValue):\(database)" }
+
+        func database(of group: String) -> String? {
+            let start = self.group(of: "")
+            return group.hasPrefix(start) ? String(group.dropFirst(start.count)) : nil
+        }
+    }
+
+    /// The database that a role has the rights of; `nil`: it is no such group.
+    static func database(of group: String) -> String? {
+        Right.allCases.lazy.compactMap { $0.database(of: group) }.first
+    }
+
+    var isEmpty: Bool { self == Catalog() }
+
+    var secretNames: Set<SecretName> { Set(roles.values.compactMap(\.password)) }
+
+    /// Those that some role reads or writes.
+    var sharedDatabases: Set<String> {
+        Set(Set(roles.values.flatMap(\.groups)).compactMap(Self.database))
+    }
+
+    /// Spilo, Supabase and parts see to these roles.
+    static func keeper(of role: String, hasSupabase: Bool) -> String? {
+        if role.hasPrefix("pg_") || ["public", "none"].contains(role) { return "PostgreSQL" }
+        if ["postgres", "standby", "admin", "cron_admin", "robot_zmon", "zalandos"].contains(role) {
+            return "Spilo"
+        }
+        if Components.known.contains(where: { $0.roles[role] != nil }) { return "Matriarch" }
+        return hasSupabase && DatabaseText.roleNames.contains(role) ? "Supabase" : nil
+    }
+}
+
+extension Catalog {
+    static let drop = "drop"
+
+    static let keys = [
+        Key(
+            "databases",
+            .map(keys: .databaseName, values: .choice([.words([drop]), database]), atLeast: 0),
+            "Databases by name. Others stay as they are. drop deletes one."),
+        Key(
+            "roles", .map(keys: .roleName, values: .choice([.words([drop]), role]), atLeast: 0),
+            "Roles by name. Others stay as they are. drop removes one."),
+    ]
+
+    private static let database = Shape.object(
+        ObjectShape(keys: [
+            Key("owner", .text(.roleName), "The role that may do everything in it."),
+            Key(
+                "extensions", .list(of: .text(.databaseName), atLeast: 0),
+                "Made where they are missing. The image has to have them."),
+        ]))
+
+    private static let role = Shape.object(
+        ObjectShape(keys: [
+            Key(
+                "password",
+                .object(
+                    ObjectShape(
+                        keys: [Key("secret", .text(.secretName), isRequired: true, "Its name.")],
+                        insteadOfText: "name a secret that has it: { secret: NAME }")),
+                "Default: it keeps the one that it has."),
+            Key("login", .boolean, "Whether it may log in. Default: true where it has a password."),
+            Key("connections", .integer(0...262_143), "How many at once. Default: no limit."),
+            Key(
+                "reads", .list(of: .text(.databaseName), atLeast: 0),
+                "Databases whose tables it may read, also those that come later."),
+            Key(
+                "writes", .list(of: .text(.databaseName), atLeast: 0),
+                "Databases whose rows it may read, add, change and delete."),
+            Key(
+                "memberOf", .list(of: .text(.roleName), atLeast: 0),
+                "Roles whose rights it has, such as pg_monitor."),
+            Key(
+                "from", .list(of: .text(.origin), atLeast: 1),
+                "Where it may log in from. servers stands for the cluster's own, with HAProxy and"
+                    + " PgBouncer. Default: anywhere."),
+            Key("tls", .boolean, default: false, "Refuse it without TLS."),
+        ]))
+
+    /// - Parameter view: the block `postgres`.
+    init(_ view: View) {
+        for (name, view) in view["databases"].entries {
+            if view.text == Self.drop {
+                droppedDatabases.append(name)
+            } else {
+                databases[name] = Database(
+                    owner: view["owner"].text, extensions: Set(view["extensions"].texts))
+            }
+        }
+        for (name, view) in view["roles"].entries {
+            if view.text == Self.drop {
+                droppedRoles.append(name)
+            } else {
+                roles[name] = Role(view)
+            }
+        }
+    }
+}
+
+extension Catalog.Role {
+    fileprivate init(_ view: View) {
+        password = view["password"]["secret"].text.map { SecretName($0) }
+        mayLogIn = view["login"].bool ?? (password == nil ? nil : true)
+        connections = view["connections"].int
+        groups = Set(view["memberOf"].texts)
+        for right in Catalog.Right.allCases {
+            groups.formUnion(view[right.rawValue].texts.map(right.group))
+        }
+        from = view["from"].isPresent ? view["from"].texts.filter(TextRule.origin.isMet) : nil
+        needsTLS = view["tls"].bool == true
+    }
+}
+
+extension TextRule {
+    static let roleName = TextRule(
+        expectation: "a role's name: letters, digits and - _ . @, at most 63 long",
+        pattern: "^[A-Za-z_][A-Za-z0-9_.@-]*$", maximumLength: 63,
+        accepts: { $0.isIdentifier(with: "-_.@") })
+
+    fileprivate static let origin = TextRule(
+        expectation: "\(RoleRules.servers), or \(network.expectation)",
+        pattern: network.pattern.map { "^\(RoleRules.servers)$|\($0)" },
+        maximumLength: network.maximumLength,
+        accepts: { $0 == RoleRules.servers || network.accepts($0) }, hint: network.hint)
+}

@@ -1,0 +1,108 @@
+import LibYAML
+
+extension Checks {
+    /// `postgres.roles` and `postgres.databases`.
+    mutating func catalog() {
+        let (catalog, main) = (desired.postgres.catalog, desired.postgres.database)
+        let dropped = Set(catalog.droppedRoles)
+        var named: [(path: String, view: View)] = []
+        for (name, view) in root["postgres"]["databases"].entries {
+            let isDropped = view.text == Catalog.drop
+            if ["template0", "template1"].contains(name)
+                || isDropped && ["postgres", main].contains(name)
+            {
+                error(
+                    view.keyMark,
+                    "the database \(name) can't be \(isDropped ? "dropped" : "declared"): the cluster needs it"
+                )
+            }
+            named.append(("postgres.databases.\(name).owner", view["owner"]))
+        }
+        let hasSupabase = desired.hasSupabase
+        for (name, view) in root["postgres"]["roles"].entries {
+            let path = "postgres.roles.\(name)"
+            if let keeper = Catalog.keeper(of: name, hasSupabase: hasSupabase) {
+                error(
+                    view.keyMark, "the role \(name) is \(keeper)'s own, and can't be declared",
+                    hint: "choose another name")
+            }
+            named += view["memberOf"].items.map { ("\(path).memberOf", $0) }
+            for right in Catalog.Right.allCases {
+                for item in view[right.rawValue].items { shared(item, "\(path).\(right)") }
+            }
+            if let role = catalog.roles[name], role.hasRules { origins(of: name, role, view) }
+        }
+        for (path, view) in named where view.text.map(dropped.contains) == true {
+            error(view.mark, "\(path) names \(view.text ?? ""), which is to be dropped")
+        }
+        if RoleRules(desired).lines(plain: ["all"], docker: []).joined().utf8.count > 1 << 16 {
+            error(
+                root["postgres"]["roles"].keyMark,
+                "from and tls of postgres.roles make more than 64 KiB of rules",
+                hint: "give roles the same networks, or use firewall.clients")
+        }
+    }
+
+    private mutating func shared(_ item: View, _ path: String) {
+        let postgres = desired.postgres
+        guard let name = item.text, TextRule.databaseName.isMet(by: name) else { return }
+        if name != postgres.database, postgres.catalog.databases[name] == nil {
+            let known = Set(postgres.catalog.databases.keys).union([postgres.database]).sorted()
+            error(
+                item.mark, "\(path) names \(name), which is no declared database",
+                hint: Suggestion.hint(name, known, kind: "declared databases"))
+        } else if Catalog.Right.writes.group(of: name).utf8.count > 63 {
+            error(
+                item.mark, "\(path) names a database whose name is too long for that",
+                expected: "at most 56 characters")
+        }
+    }
+
+    /// Whoever comes through HAProxy or PgBouncer has a server's address when it reaches Postgres.
+    private mutating func origins(of name: String, _ role: Catalog.Role, _ view: View) {
+        let path = "postgres.roles.\(name)"
+        guard AccessRules(of: desired) == nil else {
+            return error(
+                view.keyMark, "\(path) has from or tls, and the manifest has a pg_hba of its own",
+                hint: "write the rule into that pg_hba, or take that out")
+        }
+        guard let from = role.from, !from.isEmpty else { return }
+        let mark = view["from"].keyMark
+        guard RoleRules.hasServers(from, in: desired) else {
+            let hint = "add the word \(RoleRules.servers) to it"
+            if let user = desired.services(of: role).first {
+                error(mark, "\(path).from keeps out the service \(user.name)", hint: hint)
+            } else if desired.haproxy != nil {
+                warn(
+                    mark,
+                    "\(name) can log in at the members' own ports alone: through HAProxy"
+                        + "\(desired.pooler == nil ? "" : " and PgBouncer") it has a server's address",
+                    hint: "to let it come that way too, \(hint)")
+            }
+            return
+        }
+        if let node = desired.nodes.first(where: { !$0.advertisedAddress.isAddressLiteral }),
+            !desired.isSingleNode
+        {
+            error(
+                mark, "\(path).from would keep out nodes.\(node.name), which has no IP address",
+                expected: "privateAddress: the address by which it calls the other servers")
+        }
+        let clients = desired.components[Firewall.self]?.clients
+        guard desired.haproxy != nil,
+            clients?.allSatisfy({ client in from.contains { $0.includes(network: client) } })
+                != true
+        else { return }
+        warn(
+            mark, "\(name) can log in from wherever HAProxy is reached, which hides the address",
+            hint: "let only the networks of from reach it, by firewall.clients")
+    }
+}
+
+extension Desired {
+    /// Those that have the role's password.
+    func services(of role: Catalog.Role) -> [Service] {
+        guard let secret = role.password else { return [] }
+        return services.filter { $0.environment.secretNames.contains(secret) }
+    }
+}

@@ -1,0 +1,214 @@
+/// SQL for the leader that may run twice. It notes what it gave in the table `matriarch.declared` of the database
+/// `postgres`, which replicas and backups have along with the roles.
+protocol CatalogTask: Action.Task {
+    var words: Words { get }
+    /// For psql in the database `postgres`.
+    func statements(_ blueprint: Blueprint) throws(MissingFact) -> String
+}
+
+private typealias SQL = DatabaseText
+
+extension CatalogTask {
+    func traits(in topology: Topology) -> Traits {
+        Traits(reads: topology.everywhere.union([.patroni]), words: words)
+    }
+
+    func script(_ blueprint: Blueprint) throws(MissingFact) -> String {
+        SQL.settings + """
+            CREATE SCHEMA IF NOT EXISTS matriarch;
+            DO $$ BEGIN
+              IF NOT (SELECT rolsuper FROM pg_namespace JOIN pg_roles ON pg_roles.oid = nspowner
+                WHERE nspname = 'matriarch')
+              THEN RAISE 'the schema matriarch of the database postgres is somebody else''s: rename it';
+              END IF;
+            END $$;
+            CREATE TABLE IF NOT EXISTS matriarch.declared (kind text, name text, items text[] NOT NULL,
+              mark text, verifier text, PRIMARY KEY (kind, name));
+
+            """ + (try statements(blueprint))
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let place = try facts.seen(try facts.leader())
+        let sql = ResolvedText(sensitive: Secret(try script(facts.blueprint)))
+        let note = ObservedCatalog.note.file(true)
+        return [
+            .command(try .writeFiles([note], in: facts.project), on: place.node),
+            .command(
+                try .psql(
+                    sql, summary: words.phrase, in: place.container.id, limit: .seconds(540)),
+                on: place.node),
+        ]
+    }
+
+    fileprivate func note(_ kind: String, _ name: String, _ items: Set<String>) -> String {
+        let items = items.sorted().map(SQL.literal).joined(separator: ", ")
+        return "INSERT INTO matriarch.declared VALUES ('\(kind)', \(SQL.literal(name)),"
+            + " ARRAY[\(items)]::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;\n"
+    }
+
+    fileprivate func forget(_ kind: String, _ name: String) -> String {
+        "DELETE FROM matriarch.declared WHERE (kind, name) = ('\(kind)', \(SQL.literal(name)));\n"
+    }
+}
+
+/// All of them in one transaction.
+struct GiveRoles: CatalogTask {
+    var changes: [RoleChange]
+
+    var json: JSONValue {
+        .term("database", verb: "give_roles", ["roles": .array(changes.map { .string($0.name) })])
+    }
+
+    var words: Words {
+        let areNew = changes.allSatisfy(\.isNew)
+        return Words(
+            areNew ? .add : .change,
+            changes.count == 1 ? "role \(changes[0].name)" : "\(changes.count) roles",
+            areNew ? "create" : "change")
+    }
+
+    func statements(_ blueprint: Blueprint) throws(MissingFact) -> String {
+        let desired = blueprint.topology.desired
+        let (roles, marks) = (desired.postgres.catalog.roles, PasswordMarks(blueprint))
+        let groups = Set(changes.flatMap { roles[$0.name]?.groups ?? [] })
+            .filter { Catalog.database(of: $0) != nil }
+        var sql = "BEGIN;\n"
+        for name in groups.sorted() + changes.map(\.name) {
+            sql += SQL.run(
+                "CREATE ROLE \(SQL.identifier(name))",
+                where: "NOT EXISTS (SELECT FROM pg_roles WHERE rolname = \(SQL.literal(name)))")
+        }
+        for change in changes {
+            guard let role = roles[change.name] else { continue }
+            let (name, text) = (SQL.identifier(change.name), SQL.literal(change.name))
+            let login = role.mayLogIn.map { $0 ? " LOGIN" : " NOLOGIN" } ?? ""
+            sql += "ALTER ROLE \(name)\(login) CONNECTION LIMIT \(role.connections ?? -1);\n"
+            sql += change.leaves.map { "REVOKE \(SQL.identifier($0)) FROM \(name);\n" }.joined()
+            sql += role.groups.sorted().map { "GRANT \(SQL.identifier($0)) TO \(name);\n" }.joined()
+            sql += note("role", change.name, role.groups)
+            guard change.getsPassword else { continue }
+            guard let password = role.password.flatMap({ blueprint.secrets?[$0] }),
+                let mark = marks?.mark(of: change.name, role)
+            else { throw MissingFact("the password of \(change.name) was withheld") }
+            sql += Verifier.statement(password, for: change.name, in: desired.name)
+            sql += """
+                UPDATE matriarch.declared SET mark = '\(mark)',
+                  verifier = encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex')
+                FROM pg_authid WHERE (kind, name, rolname) = ('role', \(text), \(text));
+
+                """
+        }
+        return sql + "COMMIT;\n"
+    }
+}
+
+/// Its owner, its extensions, and the rights of those who read and write it.
+struct GiveDatabase: CatalogTask {
+    var name: String
+    var isNew: Bool
+
+    var json: JSONValue { .term("database", verb: "give", ["name": .string(name)]) }
+
+    var words: Words {
+        Words(isNew ? .add : .change, "database \(name)", isNew ? "create" : "change")
+    }
+
+    func statements(_ blueprint: Blueprint) -> String {
+        let desired = blueprint.topology.desired
+        let declared = desired.postgres.catalog.databases[name]
+        var sql = SQL.create(database: name)
+        if let declared { sql += note("database", name, declared.extensions) }
+        if let owner = declared?.owner {
+            sql += "ALTER DATABASE \(SQL.identifier(name)) OWNER TO \(SQL.identifier(owner));\n"
+        }
+        sql += SQL.connect(to: name)
+        // An extension that names its own schema gets that.
+        let isSupabases = desired.hasSupabase && name == desired.postgres.database
+        for name in (declared?.extensions ?? []).sorted() {
+            sql += """
+                SET search_path = \(isSupabases ? "extensions" : "public");
+                CREATE EXTENSION IF NOT EXISTS \(SQL.identifier(name)) CASCADE;
+                SET search_path = pg_catalog, pg_temp;
+
+                """
+        }
+        guard desired.postgres.catalog.sharedDatabases.contains(name) else { return sql }
+        // Once more for tables that were made meanwhile, before the defaults counted.
+        return sql + "SET jit = off;\n\(ObservedCatalog.lackingRights)\\gexec\n\\gexec\n"
+    }
+}
+
+/// With its rows, and with the groups that had its rights.
+struct DropDatabase: CatalogTask {
+    var name: String
+
+    var json: JSONValue { .term("database", verb: "drop", ["name": .string(name)]) }
+    var words: Words { Words(.remove, "database \(name)", "drop") }
+
+    /// A pooler keeps connections that nobody uses.
+    func statements(_: Blueprint) -> String {
+        let groups = Catalog.Right.allCases.map { SQL.identifier($0.group(of: name)) }
+        return "DROP DATABASE IF EXISTS \(SQL.identifier(name)) WITH (FORCE);\n"
+            + "DROP ROLE IF EXISTS \(groups.joined(separator: ", "));\n" + forget("database", name)
+    }
+}
+
+/// Postgres refuses if something has come to belong to it since the plan. No statement here deletes an object.
+struct DropRole: CatalogTask {
+    var name: String
+    /// Databases whose readers and writers would get rights on its next tables.
+    var defaultsIn: [String]
+
+    var json: JSONValue { .term("database", verb: "drop_role", ["name": .string(name)]) }
+    var words: Words { Words(.remove, "role \(name)", "drop") }
+
+    func statements(_: Blueprint) -> String {
+        let (role, text) = (SQL.identifier(name), SQL.literal(name))
+        var sql = ""
+        for database in defaultsIn {
+            sql += SQL.connect(to: database)
+            sql += """
+                SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I REVOKE ALL ON %s FROM %I',
+                  \(text), objects, rolname)
+                FROM pg_roles, unnest('{SCHEMAS,TABLES,SEQUENCES}'::text[]) AS objects
+                WHERE rolname IN ('reads:' || current_database(), 'writes:' || current_database())
+                  AND \(text) IN (SELECT rolname FROM pg_roles)
+                \\gexec
+
+                """
+        }
+        return sql + SQL.connect(to: "postgres") + """
+            SELECT coalesce(min(oid), 0) AS dropped FROM pg_roles WHERE rolname = \(text) \\gset
+            DROP ROLE IF EXISTS \(role);
+            SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid = :dropped;
+
+            """ + forget("role", name)
+    }
+}
+
+/// What left the manifest is named by one plan, and by no later one.
+struct LetGo: CatalogTask {
+    var roles: [String]
+    var databases: [String]
+
+    var json: JSONValue {
+        .term(
+            "database", verb: "let_go",
+            [
+                "roles": .array(roles.map { .string($0) }),
+                "databases": .array(databases.map { .string($0) }),
+            ])
+    }
+
+    var words: Words {
+        let names = roles.map { "role \($0)" } + databases.map { "database \($0)" }
+        return Words(
+            .change, names.count == 1 ? names[0] : "\(names.count) roles and databases",
+            "leave alone from now on")
+    }
+
+    func statements(_: Blueprint) -> String {
+        (roles.map { forget("role", $0) } + databases.map { forget("database", $0) }).joined()
+    }
+}

@@ -1,0 +1,75 @@
+/// `postgres.databases` and `postgres.roles`, without what Spilo, Supabase and Matriarch make by themselves.
+extension ManifestDraft {
+    private static let spilosExtensions: Set = [
+        "plpgsql", "pg_stat_statements", "pg_stat_kcache", "set_user", "pg_auth_mon", "pg_cron",
+        "file_fdw", "plpython3u", "pg_mon",
+    ]
+
+    mutating func catalogBlocks(main: String, _ places: [Place]) -> [ManifestTree.Field?] {
+        if let reason = observed.catalog?.reason {
+            note(
+                "roles and databases are missing, as Postgres did not tell: \(reason)",
+                at: ["postgres"])
+        }
+        let seen = observed.catalog?.value ?? ObservedCatalog()
+        let hasSupabase = seen.roles["supabase_admin"] != nil
+        let lines = places.first.flatMap { settings(of: $0)["postgresql"]?["pg_hba"]?.array } ?? []
+        let rules = RoleRules.roles(in: lines.compactMap(\.string), of: known)
+        let names = Set(seen.roles.keys).union(rules.keys).sorted().filter {
+            Catalog.keeper(of: $0, hasSupabase: hasSupabase) == nil
+                && Catalog.database(of: $0) == nil
+        }
+        let isNamed = TextRule.roleName.isMet
+        let odd =
+            names.filter { !isNamed($0) }
+            + seen.databases.keys.sorted().filter { !TextRule.databaseName.isMet(by: $0) }
+        if !odd.isEmpty {
+            note(
+                "no manifest can have these names of roles or databases, which stay as they are:"
+                    + " \(odd.abridged)", at: ["postgres"])
+        }
+        let roles = names.filter(isNamed).map { Self.role($0, seen, rules[$0]) }
+        if names.contains(where: { seen.roles[$0]?.login == true }) {
+            note(
+                "nobody can read the passwords of roles, and they stay as they are. To declare one,"
+                    + " add password: { secret: NAME }", at: ["postgres", "roles"])
+        }
+        let made =
+            hasSupabase
+            ? Self.spilosExtensions.union(DatabaseText.extensions) : Self.spilosExtensions
+        let databases = seen.databases.sorted { $0.key < $1.key }.compactMap {
+            name, database -> ManifestTree.Field? in
+            guard TextRule.databaseName.isMet(by: name) else { return nil }
+            var fields: [ManifestTree.Field] = []
+            if database.owner != "postgres", isNamed(database.owner) {
+                fields.append(.init("owner", database.owner))
+            }
+            let extensions = Set(database.extensions ?? []).subtracting(made)
+                .union(database.given ?? []).filter(TextRule.databaseName.isMet).sorted()
+            if !extensions.isEmpty {
+                fields.append(.init(key: "extensions", value: .words(extensions)))
+            }
+            let isShared = Catalog.Right.allCases.contains { seen.roles[$0.group(of: name)] != nil }
+            let goesWithoutSaying = name == main || name == "postgres" && !isShared
+            return fields.isEmpty && goesWithoutSaying && database.given == nil
+                ? nil : .init(key: name, value: .line(fields), isOptional: true)
+        }
+        return [.init("databases", optional: databases), .init("roles", optional: roles)]
+    }
+
+    private static func role(
+        _ name: String, _ seen: ObservedCatalog, _ rules: Catalog.Role?
+    ) -> ManifestTree.Field {
+        let role = seen.roles[name] ?? ObservedCatalog.Role()
+        var fields: [ManifestTree.Field] = []
+        if role.login { fields.append(.init(key: "login", value: .literal("true"))) }
+        if let limit = role.connections { fields.append(.init("connections", limit)) }
+        let lists = RoleChange.fields(role.groups ?? []) + [("from", rules?.from ?? [])]
+        for (key, all) in lists {
+            let names = key == "memberOf" ? all.filter(TextRule.roleName.isMet) : all
+            if !names.isEmpty { fields.append(.init(key: key, value: .words(names))) }
+        }
+        if rules?.needsTLS == true { fields.append(.init(key: "tls", value: .literal("true"))) }
+        return .init(key: name, value: .line(fields), isOptional: true)
+    }
+}

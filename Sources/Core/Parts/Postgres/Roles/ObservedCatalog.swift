@@ -1,0 +1,122 @@
+import FoundationEssentials
+
+/// The roles and databases that Postgres has. It holds neither a password nor a verifier.
+package struct ObservedCatalog: Equatable, Sendable, Codable {
+    var roles: [String: Role] = [:]
+    var databases: [String: Database] = [:]
+    /// Extensions that the image has; `nil`: there is no cluster yet.
+    var available: [String]?
+
+    struct Role: Equatable, Sendable, Codable {
+        var login = false
+        var superuser = false
+        var connections: Int?
+        var groups: [String]?
+        /// What keeps it from being dropped, by databases. The empty name is the cluster itself.
+        var ties: [String: Tie]?
+        /// The groups that the manifest had when an apply last changed it; `nil`: none did.
+        var given: [String]?
+        /// Of its password, if that is still the one that an apply gave it. See `PasswordMarks`.
+        var mark: String?
+    }
+
+    /// The strongest one that a role has there.
+    enum Tie: String, Sendable, Codable { case defaults, rights, objects }
+
+    struct Database: Equatable, Sendable, Codable {
+        var owner: String
+        /// The extensions that the manifest had when an apply last changed it; `nil`: none did.
+        var given: [String]?
+        /// `nil`: nobody looked into it.
+        var extensions: [String]?
+        /// How many statements its readers and writers lack.
+        var lacking: Int?
+    }
+
+    /// With this on some server, the leader is asked though the manifest declares nothing any more.
+    static let note = ServerNote<Bool>("state/catalog.json")
+
+    /// A query: what the plan counts is what the step runs.
+    static let lackingRights = String(decoding: PackageResources.rights_sql, as: UTF8.self)
+}
+
+extension ObservedCatalog {
+    private struct Inside: Decodable {
+        var name: String
+        var extensions: [String]
+        var lacking: Int
+    }
+
+    /// - Parameter databases: those to look into, where they are there. Their names are as a manifest has them.
+    static func question(
+        _ databases: [String], in container: String, on node: NodeName
+    ) -> Question<ObservedCatalog> {
+        var sql = String(decoding: PackageResources.catalog_sql, as: UTF8.self)
+        for name in databases {
+            sql += """
+                SELECT EXISTS (SELECT FROM pg_database WHERE datname = \(DatabaseText.literal(name))
+                  AND datallowconn) AS is_there \\gset
+                \\if :is_there
+                \\connect -reuse-previous=on \(DatabaseText.address(name))
+                :inside;
+                \\endif
+
+                """
+        }
+        let inside = """
+            SELECT json_build_object('name', current_database(),
+              'extensions', ARRAY(SELECT extname FROM pg_extension),
+              'lacking', (SELECT count(*) FROM (\(lackingRights)) AS statements))
+            """
+        return Question(on: node, within: .seconds(60), read: read) {
+            """
+            exec docker exec -i -e PGAPPNAME=matriarch \
+            -e PGOPTIONS='\(Command.ownNames) --statement_timeout=20s --jit=off' \
+            \(try ShellWord.quote(container)) psql -X -q -w -A -t -v ON_ERROR_STOP=1 \
+            -v inside=\(ShellWord.quoted(inside)) -U postgres -d postgres << 'END'
+            \(sql)END
+
+            """
+        }
+    }
+
+    static func read(_ output: [UInt8]) throws(AnswerProblem) -> ObservedCatalog {
+        let lines = output.split(separator: UInt8(ascii: "\n")).map { Data($0) }
+        do {
+            var catalog = try JSONDecoder().decode(Self.self, from: lines.first ?? Data())
+            for line in lines.dropFirst() {
+                let inside = try JSONDecoder().decode(Inside.self, from: line)
+                catalog.databases[inside.name]?.extensions = inside.extensions
+                catalog.databases[inside.name]?.lacking = inside.lacking
+            }
+            return catalog
+        } catch {
+            throw AnswerProblem(asked: "Postgres", saw: output, expected: "its roles and databases")
+        }
+    }
+}
+
+extension Observed {
+    /// Whether a plan has to know the roles and databases.
+    func needsCatalog(for desired: Desired) -> Bool {
+        !desired.postgres.catalog.isEmpty
+            || nodes.values.contains { $0.value?.files[ObservedCatalog.note.path] != nil }
+    }
+}
+
+extension Observer {
+    /// Of the leader: a replica may be behind what the last apply did.
+    func askCatalog(_ observed: Observed) async -> Reading<ObservedCatalog>? {
+        guard observed.needsCatalog(for: desired) else { return nil }
+        let catalog = desired.postgres.catalog
+        let databases = catalog.sharedDatabases.union(catalog.databases.keys).sorted()
+        for (node, shown) in observed.nodes.compactMapValues(\.value) {
+            let leader = members(on: node, shown).first {
+                $0.service == observed.leader?.service && $0.state == .running
+            }
+            guard let leader else { continue }
+            return await nodes.ask(ObservedCatalog.question(databases, in: leader.id, on: node))
+        }
+        return .unreachable("no member leads")
+    }
+}

@@ -1,0 +1,52 @@
+/// What differs between a declared role and the one that Postgres has.
+struct RoleChange: Hashable, Sendable {
+    var name: String
+    var isNew: Bool
+    var getsPassword = false
+    /// Groups that the manifest gave it, and has no more.
+    var leaves: [String] = []
+    var causes: [Cause] = []
+
+    /// `nil`: nothing does.
+    /// - Parameter mark: of its secret; `nil`: it has none, or that is not known.
+    init?(_ name: String, _ role: Catalog.Role, seen: ObservedCatalog.Role?, mark: String?) {
+        (self.name, isNew) = (name, seen == nil)
+        if isNew { causes.append(.missing("\(name) does not exist")) }
+        let seen = seen ?? ObservedCatalog.Role()
+        if let secret = role.password, isNew || mark != nil && mark != seen.mark {
+            getsPassword = true
+            causes.append(.topology("\(name) gets the secret \(secret) as its password"))
+        }
+        func differs(_ field: String, _ old: String, _ new: String) {
+            if old != new { causes.append(.field("\(name).\(field)", from: old, to: new)) }
+        }
+        if let login = role.mayLogIn, !isNew || !login || !getsPassword {
+            differs("login", "\(seen.login)", "\(login)")
+        }
+        let limits = [seen.connections, role.connections].map { $0.map(String.init) ?? "(any)" }
+        differs("connections", limits[0], limits[1])
+        // Groups that somebody else gave it stay.
+        let given = role.groups.union(seen.given ?? [])
+        let groups = Set(seen.groups ?? []).filter {
+            given.contains($0) || Catalog.database(of: $0) != nil
+        }
+        if groups != role.groups {
+            leaves = groups.subtracting(role.groups).sorted()
+            for (old, new) in zip(Self.fields(groups), Self.fields(role.groups)) {
+                differs(old.key, old.names.listed, new.names.listed)
+            }
+        }
+        if causes.isEmpty { return nil }
+    }
+
+    /// Groups as the manifest writes them.
+    static func fields(_ groups: some Collection<String>) -> [(key: String, names: [String])] {
+        Catalog.Right.allCases.map { ($0.rawValue, groups.compactMap($0.database).sorted()) }
+            + [("memberOf", groups.filter { Catalog.database(of: $0) == nil }.sorted())]
+    }
+}
+
+extension Collection<String> {
+    /// A list of the manifest, in a cause.
+    var listed: String { isEmpty ? "(none)" : sorted().joined(separator: ", ") }
+}

@@ -1,0 +1,31 @@
+-- The cluster's roles and databases as one line of JSON, for psql in the database postgres. See ObservedCatalog.swift.
+SELECT EXISTS (SELECT FROM pg_class JOIN pg_roles ON pg_roles.oid = relowner
+  WHERE pg_class.oid = to_regclass('matriarch.declared') AND relkind = 'r' AND rolsuper) AS is_there \gset
+\if :is_there
+\set declared 'SELECT kind, name, items, mark, verifier FROM matriarch.declared'
+\else
+\set declared 'SELECT text '''', text '''', ARRAY[text ''''], text '''', text '''' WHERE false'
+\endif
+WITH declared(kind, name, items, mark, verifier) AS (:declared),
+groups AS (
+  SELECT member, json_agg(DISTINCT pg_get_userbyid(roleid)) AS names FROM pg_auth_members GROUP BY 1),
+ties AS (
+  SELECT role, json_object_agg(database, tie) AS by_database FROM (
+    SELECT refobjid AS role, coalesce(datname, '') AS database, (ARRAY['defaults', 'rights', 'objects'])[
+      max(CASE WHEN deptype <> 'o' THEN 2 WHEN classid = 'pg_default_acl'::regclass THEN 1 ELSE 3 END)] AS tie
+    FROM pg_shdepend LEFT JOIN pg_database
+      ON pg_database.oid = CASE classid WHEN 'pg_database'::regclass THEN objid ELSE dbid END
+    WHERE refclassid = 'pg_authid'::regclass AND (classid, deptype) <> ('pg_database'::regclass, 'o')
+    GROUP BY 1, 2) AS each GROUP BY 1)
+SELECT json_strip_nulls(json_build_object(
+  'roles', (
+    SELECT json_object_agg(rolname, json_build_object(
+      'login', rolcanlogin, 'superuser', rolsuper, 'connections', nullif(rolconnlimit, -1),
+      'groups', groups.names, 'ties', ties.by_database, 'given', items,
+      'mark', CASE verifier WHEN encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex') THEN mark END))
+    FROM pg_authid LEFT JOIN groups ON member = oid LEFT JOIN ties ON role = oid
+      LEFT JOIN declared ON kind = 'role' AND name = rolname),
+  'databases', (
+    SELECT json_object_agg(datname, json_build_object('owner', pg_get_userbyid(datdba), 'given', items))
+    FROM pg_database LEFT JOIN declared ON kind = 'database' AND name = datname WHERE NOT datistemplate),
+  'available', (SELECT json_agg(name) FROM pg_available_extensions)));

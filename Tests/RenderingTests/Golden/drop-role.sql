@@ -1,0 +1,32 @@
+\connect -reuse-previous=on 'postgresql:///shop'
+SET client_min_messages = warning;
+SET standard_conforming_strings = on;
+SET log_statement = 'none';
+SET log_min_duration_statement = -1;
+SET log_min_error_statement = 'panic';
+SET pg_stat_statements.track_utility = off;
+SET pgaudit.log = 'none';
+SET lock_timeout = '10s';
+SET statement_timeout = '60s';
+SET search_path = pg_catalog, pg_temp;
+SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I REVOKE ALL ON %s FROM %I',
+  'shop', objects, rolname)
+FROM pg_roles, unnest('{SCHEMAS,TABLES,SEQUENCES}'::text[]) AS objects
+WHERE rolname IN ('reads:' || current_database(), 'writes:' || current_database())
+  AND 'shop' IN (SELECT rolname FROM pg_roles)
+\gexec
+\connect -reuse-previous=on 'postgresql:///postgres'
+SET client_min_messages = warning;
+SET standard_conforming_strings = on;
+SET log_statement = 'none';
+SET log_min_duration_statement = -1;
+SET log_min_error_statement = 'panic';
+SET pg_stat_statements.track_utility = off;
+SET pgaudit.log = 'none';
+SET lock_timeout = '10s';
+SET statement_timeout = '60s';
+SET search_path = pg_catalog, pg_temp;
+SELECT coalesce(min(oid), 0) AS dropped FROM pg_roles WHERE rolname = 'shop' \gset
+DROP ROLE IF EXISTS "shop";
+SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid = :dropped;
+DELETE FROM matriarch.declared WHERE (kind, name) = ('role', 'shop');
