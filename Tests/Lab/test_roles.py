@@ -66,6 +66,16 @@ class RoleTests(unittest.TestCase):
         self.server.sql("shop", "create table guest.second ()", user="guest")
         self.assertEqual(self.lacking(), [])
 
+    def test_what_extensions_and_spilo_make_later_is_not_theirs(self):
+        self.server.sql("shop", "create extension pg_buffercache", "create table metric_helpers.later ()",
+                        "create table of_a_migration ()")
+        self.assertEqual(sorted(self.lacking()), [f'REVOKE ALL ON pg_buffercache FROM "{right}:shop"'
+                                                  for right in ("reads", "writes")])
+        self.apply()
+        self.refuses("reports", "table pg_buffercache")
+        self.refuses("web", "table metric_helpers.later")
+        self.assertEqual(self.server.sql("shop", "select count(*) from of_a_migration", user="reports"), "0")
+
     def test_the_verifier_lets_its_password_in_and_no_other(self):
         self.server.sql("postgres", f"copy (values ('local all shop scram-sha-256'), ('local all all trust'))"
                         f" to '{self.server.folder}/data/pg_hba.conf'", "select pg_reload_conf(), pg_sleep(0.2)")
@@ -79,7 +89,7 @@ class RoleTests(unittest.TestCase):
     def test_a_password_that_was_set_by_hand_has_no_mark(self):
         seen = self.look()
         self.assertEqual(seen["databases"]["shop"], {"owner": "shop", "given": ["pgcrypto"]})
-        self.assertEqual(seen["roles"]["web"], {"login": True, "superuser": False, "connections": 5,
+        self.assertEqual(seen["roles"]["web"], {"login": True, "inherits": True, "connections": 5,
                                                 "groups": ["writes:shop"], "given": ["writes:shop"]})
         self.assertIn("mark", seen["roles"]["shop"])
         self.assertNotIn("SCRAM", json.dumps(seen))
@@ -105,8 +115,12 @@ class RoleTests(unittest.TestCase):
 
     def test_a_restored_table_has_its_rows_and_is_its_owners_alone(self):
         name = '"Odd :x\'%s"'
-        self.server.sql("shop", f'create table {name} ("a b" text, n numeric[], twice int generated always as (2) stored)',
+        # Its check ran as superuser.
+        self.server.sql("shop", "create domain own as numeric[] check (user = 'shop')", "create type mood as enum ('ok')",
+                        f'create table {name} ("a b" varchar(9), n own, m mood default \'ok\','
+                        " twice int generated always as (2) stored)",
                         f"insert into {name} values (E'\\\\.\\nü', '{{1.50}}'), (null, null)", user="shop")
+        self.server.sql("shop", "create publication everything for all tables")
         self.assertEqual(self.table("check", name).returncode, 0)
         written = self.table("write", name).stdout
         self.table("read", name, written[:written.index("COMMIT")])
@@ -116,6 +130,7 @@ class RoleTests(unittest.TestCase):
         self.assertEqual(self.server.sql("shop", f"table restored.{name}", user="shop"),
                          self.server.sql("shop", f"table {name}"))
         self.refuses("reports", f"table restored.{name}")
+        self.assertEqual(self.server.sql("shop", "table pg_publication_tables").count("restored"), 0)
         self.assertEqual(self.lacking(), [])
         self.assertIn("is there already", self.table("check", f"public.{name}").stderr)
         self.assertEqual(self.table("write", "nothing").stderr, "matriarch: shop had no table nothing at that time\n")

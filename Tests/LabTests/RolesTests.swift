@@ -38,9 +38,11 @@ extension LabTests {
             #expect(outcome.status == 0 && outcome.output.contains("app has 29"), "\(outcome.text)")
         }
 
+        private var hasBackups = false
+
         /// With a pooler, and the role `shop` that owns its database.
-        private static func manifest(_ roles: String = "") throws -> Manifest {
-            try Manifest.three().withBackups().replacing(
+        private func manifest(_ roles: String = "") throws -> Manifest {
+            try (hasBackups ? Manifest.three().withBackups() : Manifest.three()).replacing(
                 "haproxy:\n",
                 "pooler: { image: \"\(Images.pooler)\", nodes: [node-1] }\nhaproxy:\n"
             )
@@ -58,7 +60,7 @@ extension LabTests {
         }
 
         @discardableResult
-        private static func apply(
+        private func apply(
             _ roles: String = "", password: String = "first-of-web", _ more: String...
         ) throws -> Outcome {
             let outcome = try Matriarch.start(
@@ -79,13 +81,13 @@ extension LabTests {
             ).status == 0
         }
 
-        private static func ready() throws -> [String: String] {
+        private func ready() throws -> [String: String] {
             try Lab.lab("up", "three")
             try Lab.lab("reset", "three")
             try apply()
             let variables = [
                 "PGPASSWORD": try Lab.secrets()["JWT_SECRET"] ?? "", "PGUSER": "shop",
-                "PGHOST": host,
+                "PGHOST": Self.host,
             ]
             #expect(try run("pgbench", ["-p", "5000", "-iq"], environment: variables).status == 0)
             return variables
@@ -94,7 +96,7 @@ extension LabTests {
         @Test("a role is added, limited, given a new password and dropped, and no other notices")
         func life() throws {
             defer { _ = try? Lab.lab("reset", "three") }
-            let variables = try Self.ready()
+            let variables = try ready()
             let starts = try Lab.allStarts()
             let loads = try [["5000"], ["5000", "-C"], ["6432"]].map {
                 try Child(
@@ -105,30 +107,31 @@ extension LabTests {
                 "web: { password: { secret: web }, reads: [shop]", [5433, 5000, 6432]
             )
             func expect(_ open: [Int], _ more: String, mode: String = "prefer") throws {
-                try Self.apply("\(web), \(more) }")
+                try apply("\(web), \(more) }")
                 let found = try ports.filter { try Self.letsIn($0, mode: mode) }
                 #expect(found == open, "\(more)")
             }
             try expect(ports, "connections: 20")
             #expect(try !Self.letsIn(5000, to: "delete from pgbench_history"))
             try expect([], "tls: true", mode: "disable")
-            // This machine is 172.30.0.1. PgBouncer keeps its connections, so it is asked by a new rule first.
+            // This machine is 172.30.0.1.
             try expect([5000], "from: [192.0.2.0/24, servers]")
-            try expect(ports, "from: [172.30.0.1, servers], tls: true")
+            try expect(ports, "from: [172.30.0.1, servers]")
+            try apply("\(web), from: [172.30.0.1, servers], tls: true }")
             try Self.expectImported()
-            try Self.apply("\(web), from: [172.30.0.1] }")
+            try apply("\(web), from: [172.30.0.1] }")
             #expect(try Self.letsIn(5433) && !Self.letsIn(5000))
-            try Self.apply("\(web) }", password: "second-of-web")
+            try apply("\(web) }", password: "second-of-web")
             try Lab.until("its rules are gone") {
                 try ports.allSatisfy { try Self.letsIn($0, "second-of-web") }
             }
             #expect(try !ports.contains { try Self.letsIn($0) })
-            #expect(try Self.apply().text.contains("web: left the manifest"))
+            #expect(try apply().text.contains("web: left the manifest"))
             #expect(try Self.letsIn(5000, "second-of-web"))
             #expect(
-                try Matriarch.run("apply", try Self.manifest("web: drop").write(), "--yes").status
+                try Matriarch.run("apply", try manifest("web: drop").write(), "--yes").status
                     == 3)
-            try Self.apply("web: drop", "--accept", "data-loss")
+            try apply("web: drop", "--accept", "data-loss")
             #expect(try !Self.letsIn(5000, "second-of-web"))
             for load in loads {
                 load.ring()
@@ -162,11 +165,12 @@ extension LabTests {
         }
 
         @Test("a copy has the logins of today, and one table comes back beside the present one")
-        func restored() throws {
+        mutating func restored() throws {
+            hasBackups = true
             defer { _ = try? Lab.lab("reset", "three") }
-            _ = try Self.ready()
+            _ = try ready()
             let web = "web: { password: { secret: web }, reads: [shop] }"
-            try Self.apply(web)
+            try apply(web)
             func sql(_ statement: String) throws -> String {
                 try Lab.sql(statement, host: Self.host, database: "shop")
             }
@@ -174,8 +178,8 @@ extension LabTests {
             let moment = try sql(
                 "select pg_sleep(1.1); select date_trunc('second', now()) at time zone 'UTC'")
             _ = try sql("select pg_sleep(1.1); drop role gone; delete from pgbench_accounts")
-            try Self.apply(web, password: "second-of-web")
-            let path = try Self.manifest().write()
+            try apply(web, password: "second-of-web")
+            let path = try manifest().write()
             let words = ["restore", path, "--to", "\(moment) UTC"]
 
             let said = try Matriarch.start(words).wait()

@@ -73,7 +73,7 @@ struct CatalogTests {
             "reports": .init(from: from), "web": .init(needsTLS: true),
         ]
         func lines() -> [String] {
-            RoleRules(desired).lines(plain: ["all"], docker: [RoleRules.ownNetwork])
+            RoleRules(desired).lines(plain: ["all"])
         }
         let written = lines()
         let rules = AccessRules(written + ["host all all all md5"])
@@ -95,7 +95,7 @@ struct CatalogTests {
         var desired = World.three().desired
         desired.postgres.catalog.roles = ["web": .init(from: ["10.1.0.0/16", "192.0.2.0/24"])]
         #expect(
-            RoleRules(desired).lines(plain: ["10.0.0.0/8"], docker: []) == [
+            RoleRules(desired).lines(plain: ["10.0.0.0/8"]) == [
                 "host all \"web\" 10.1.0.0/16 md5", "hostssl all \"web\" 192.0.2.0/24 md5",
                 "host all \"web\" all reject",
             ])

@@ -38,11 +38,8 @@ package enum ManifestDecoder {
             problems.append(Problem(file, .start, "there is nothing in it", expected: "a cluster"))
         }
         for document in documents {
-            guard document.size <= mostValues else {
-                problems.append(
-                    Problem(
-                        file, document.mark, "a cluster of \(document.size) values",
-                        expected: "at most \(mostValues)"))
+            if let problem = excess(of: document, in: file) {
+                problems.append(problem)
                 continue
             }
             let (desired, found) = read(document, kinds, file, &claims)
@@ -52,6 +49,21 @@ package enum ManifestDecoder {
         // A file that is no YAML somewhere may have lost any part of any cluster.
         if !stream.problems.isEmpty { clusters = [] }
         return Decoded(clusters: clusters, problems: sorted(problems), claims: claims)
+    }
+
+    /// Some clusters have a role for each of their customers.
+    private static func excess(of document: YAMLNode, in file: String) -> Problem? {
+        let root = View(document, at: document.mark)
+        let logins = root["postgres"]["roles"].size + root["secrets"].size
+        let limits = [
+            (document.size - logins, mostValues, ""),
+            (logins, 10 * mostValues, " in its roles and secrets"),
+        ]
+        return limits.first { $0.0 > $0.1 }.map { size, most, place in
+            Problem(
+                file, document.mark, "a cluster of \(size) values\(place)",
+                expected: "at most \(most)")
+        }
     }
 
     private static func read(

@@ -14,6 +14,8 @@ package struct View {
     }
 
     var isPresent: Bool { node != nil }
+    /// How many values are there.
+    var size: Int { node?.size ?? 0 }
     /// Of the value; of the key where there is none.
     var mark: YAMLMark { node?.mark ?? keyMark }
 

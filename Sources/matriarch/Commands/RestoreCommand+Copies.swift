@@ -17,7 +17,7 @@ extension RestoreCommand {
                     "there is a copy called \(other.words), already. To remove it: matriarch restore"
                         + " … --remove \(name). Or give this one another name by --as")
             }
-            let copy = try RestoredCopy(of: source.size, in: look)
+            let copy = try RestoredCopy(of: source.size, isKept: true, in: look)
             chosen = copy
             Console.complain(["restoring on \(copy.node)"])
             return (copy.node, try copy.keep(as: name, at: moment, from: from.map { "=\($0)" }))

@@ -1,3 +1,6 @@
+SELECT 'ALTER ROLE "shop" NOLOGIN'
+WHERE 'shop' IN (SELECT rolname FROM pg_roles)
+\gexec
 \connect -reuse-previous=on 'postgresql:///shop'
 SET client_min_messages = warning;
 SET standard_conforming_strings = on;
@@ -9,11 +12,11 @@ SET pgaudit.log = 'none';
 SET lock_timeout = '10s';
 SET statement_timeout = '60s';
 SET search_path = pg_catalog, pg_temp;
-SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I REVOKE ALL ON %s FROM %I',
-  'shop', objects, rolname)
-FROM pg_roles, unnest('{SCHEMAS,TABLES,SEQUENCES}'::text[]) AS objects
-WHERE rolname IN ('reads:' || current_database(), 'writes:' || current_database())
-  AND 'shop' IN (SELECT rolname FROM pg_roles)
+SELECT DISTINCT format('ALTER DEFAULT PRIVILEGES FOR ROLE %s %s REVOKE ALL ON %s FROM %s',
+  defaclrole::regrole, 'IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace,
+  '{"n": "SCHEMAS", "r": "TABLES", "S": "SEQUENCES"}'::json ->> defaclobjtype::text, grantee::regrole)
+FROM pg_default_acl, aclexplode(defaclacl)
+WHERE pg_get_userbyid(defaclrole) = 'shop' AND pg_get_userbyid(grantee) ~ '^(reads|writes):'
 \gexec
 \connect -reuse-previous=on 'postgresql:///postgres'
 SET client_min_messages = warning;

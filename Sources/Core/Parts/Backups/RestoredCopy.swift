@@ -16,8 +16,11 @@ package struct RestoredCopy: Sendable {
     private let closedRoles: [String]
 
     /// On the server with the most room for it, and not beside the leader where another one will do.
-    /// - Parameter size: of the backup that it takes; `nil`: the newest one.
-    package init(of size: ByteCount? = nil, in look: Look) throws(UnknownName) {
+    /// - Parameters:
+    ///   - size: of the backup that it takes; `nil`: the newest one.
+    ///   - isKept: it needs today's logins, from a member that is neither broken nor behind.
+    package init(of size: ByteCount? = nil, isKept: Bool = false, in look: Look) throws(UnknownName)
+    {
         let desired = look.topology.desired
         guard desired.components[Backups.self] != nil else {
             throw UnknownName(text: "the manifest has no backups")
@@ -33,7 +36,10 @@ package struct RestoredCopy: Sendable {
                     ?? "the cluster's data has no backup yet; see matriarch status")
         }
         let leaders = look.leader.flatMap { look.membersThatRun[$0]?.node }
-        let servers = look.membersThatRun.values.compactMap { place -> Server? in
+        let members = look.membersThatRun.filter {
+            !isKept || $0.key == look.leader || look.health.isHealthy($0.key)
+        }
+        let servers = members.values.compactMap { place -> Server? in
             guard let seen = look.observed.nodes[place.node]?.value, let free = seen.freeSpace,
                 let container = seen.containers.first(where: { $0.id == place.container })
             else { return nil }

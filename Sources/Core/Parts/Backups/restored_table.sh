@@ -3,6 +3,9 @@
 #   check DATABASE SCHEMA TABLE   on the leader: whether its place is free
 #   write DATABASE SCHEMA TABLE   in the copy: the table as one transaction of SQL, to standard output
 #   read DATABASE                 on the leader: runs that
+#
+# A type that is not PostgreSQL's own becomes text: it may be gone, or run its owner's functions as superuser. Where
+# all tables are published, this one is unlogged: a subscriber that lacks it would stop.
 set -eu
 export PGCLIENTENCODING=UTF8 PGOPTIONS='--search_path=pg_catalog --client_min_messages=warning'
 database=$2 schema=${3:-} table=${4:-}
@@ -42,16 +45,24 @@ FROM pg_class WHERE oid = :found \gset
 SELECT format(\$\$BEGIN;
 CREATE SCHEMA IF NOT EXISTS %1\$I;
 COMMENT ON SCHEMA %1\$I IS 'Restored by Matriarch';
-CREATE TABLE %2\$s (%3\$s);
+SELECT CASE WHEN true IN (SELECT puballtables FROM pg_publication) THEN 'UNLOGGED' ELSE '' END AS kind \gset
+CREATE :kind TABLE %2\$s (%3\$s);
 SELECT format('REVOKE ALL ON %%s FROM %%s', oid::regclass, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
 FROM pg_class, aclexplode(relacl) WHERE oid = %2\$L::regclass AND grantee <> relowner GROUP BY 1 \gexec
 SELECT format('ALTER TABLE %%s OWNER TO %%I; GRANT USAGE ON SCHEMA %%I TO %%2\$I', %2\$L, rolname, %1\$L)
 FROM pg_roles WHERE rolname = %4\$L \gexec
 COPY %2\$s FROM STDIN;\$\$, :'schema', :'target',
-  string_agg(format('%I %s', attname, format_type(atttypid, atttypmod)), ', ' ORDER BY attnum), :'owner')
-FROM pg_attribute WHERE attrelid = :found AND attnum > 0 AND NOT attisdropped;
+  string_agg(format('%I %s', attname, CASE typnamespace WHEN 'pg_catalog'::regnamespace
+    THEN format_type(base.oid, CASE base.oid WHEN atttypid THEN atttypmod END) ELSE 'text' END), ', ' ORDER BY attnum),
+  :'owner')
+FROM pg_attribute, LATERAL (SELECT coalesce(nullif(typbasetype, 0), oid) FROM pg_type WHERE oid = atttypid) AS own(type)
+  JOIN pg_type AS base ON base.oid = own.type
+WHERE attrelid = :found AND attnum > 0 AND NOT attisdropped;
 COPY (TABLE :source) TO STDOUT;
-SELECT format(E'\\\\.\nCOMMIT;\nSELECT format(''%%s has %%s rows'', %1\$L, count(*)) FROM %1\$s;', :'target');
+SELECT format(\$\$\\.
+SELECT format('%%s has %%s rows', %1\$L, count(*)) AS said FROM %1\$s \gset
+COMMIT;
+\echo :said\$\$, :'target');
 END
     ;;
 read) sql ;;

@@ -111,12 +111,12 @@ struct PoolerText {
         let isClosed =
             topology.desired.leavesPlainConnections && topology.needsTLS(address, .component)
         let plain = isClosed ? PlainConnections.networks(of: topology.desired) : ["all"]
-        let roles = RoleRules(topology.desired)
+        let roles = RoleRules(topology.desired, isForPooler: true)
         let others =
             isClosed
             ? ["hostssl all all all md5"] + plain.map { "hostnossl all all \($0) md5" }
             : ["host all all all md5"]
-        return (roles.lines(plain: plain, docker: roles.networksOfServices) + others)
+        return (roles.lines(plain: plain) + others)
             .map { $0 + "\n" }.joined()
     }
 

@@ -31,3 +31,4 @@ postgres:
     open: { from: [10.0.8.0/24, servers] }
     named: { from: [office.example] }
     gone: remove
+    near: { from: [192.0.2.0/24] }

@@ -6,26 +6,30 @@ seen:
   catalog:
     available: [pgcrypto, citext]
     roles:
-      web: { login: true, superuser: false, connections: 50, groups: ["writes:crm", pg_monitor] }
-      "writes:crm": { login: false, superuser: false }
-      other: { login: true, superuser: true }
+      web: { login: true, inherits: true, connections: 50, groups: ["writes:crm", pg_monitor] }
+      "writes:crm": { login: false, inherits: true }
+      other: { login: true, inherits: true }
     databases:
       crm: { owner: other, extensions: [pgcrypto, citext], lacking: 0 }
       wiki: { owner: other }
-plan: nothing
+plan: |
+  note: role web: memberOf pg_monitor
 ---
 seen: { catalog: { databases: { crm: { lacking: 2 } } } }
 plan: |
-  [] -> #1 give-database:crm, its readers and writers lack rights on its tables
+  [] -> #1 give-database:crm, the rights of its readers and writers do not fit its tables
+  note: role web: memberOf pg_monitor
 ---
 manifest: { postgres: { roles: { web: { writes: [], reads: [crm], connections: 5, login: false } } } }
 plan: |
   [] -> #1 give-roles, web.login true → false; web.connections 50 → 5; web.reads (none) → crm; web.writes crm → (none)
-  [1] -> #2 give-database:crm, its readers and writers lack rights on its tables
+  [1] -> #2 give-database:crm, the rights of its readers and writers do not fit its tables
+  note: role web: memberOf pg_monitor
 ---
 manifest: { postgres: { databases: { crm: { owner: nobody, extensions: [pgcrypto, citex] } } } }
 plan: |
   [] -> #1 give-roles, web.login true → false; web.connections 50 → 5; web.reads (none) → crm; web.writes crm → (none)
-  [1] -> #2 give-database:crm, owner other → nobody; extensions pgcrypto → citex, pgcrypto; its readers and writers lack rights on its tables
+  [1] -> #2 give-database:crm, owner other → nobody; extensions pgcrypto → citex, pgcrypto; the rights of its readers and writers do not fit its tables
   blocked: role nobody: it is named as an owner or in memberOf, and does not exist; expected a role that is there, or declared. To do: Correct the name, or add it to postgres.roles.
   blocked: database crm: the image has no extension citex; expected one of pg_available_extensions. To do: Did you mean citext? Else take an image that has it, or take it out of the manifest.
+  note: role web: memberOf pg_monitor

@@ -46,10 +46,11 @@ package struct Catalog: Hashable, Sendable {
 
     var secretNames: Set<SecretName> { Set(roles.values.compactMap(\.password)) }
 
+    /// Those that some role is a member of.
+    var groups: Set<String> { Set(roles.values.flatMap(\.groups)) }
+
     /// Those that some role reads or writes.
-    var sharedDatabases: Set<String> {
-        Set(Set(roles.values.flatMap(\.groups)).compactMap(Self.database))
-    }
+    var sharedDatabases: Set<String> { Set(groups.compactMap(Self.database)) }
 
     /// Spilo, Supabase and parts see to these roles.
     static func keeper(of role: String, hasSupabase: Bool) -> String? {

@@ -35,7 +35,7 @@ extension Checks {
         for (path, view) in named where view.text.map(dropped.contains) == true {
             error(view.mark, "\(path) names \(view.text ?? ""), which is to be dropped")
         }
-        if RoleRules(desired).lines(plain: ["all"], docker: []).joined().utf8.count > 1 << 16 {
+        if RoleRules(desired).lines(plain: ["all"]).joined().utf8.count > 1 << 16 {
             error(
                 root["postgres"]["roles"].keyMark,
                 "from and tls of postgres.roles make more than 64 KiB of rules",
@@ -47,7 +47,8 @@ extension Checks {
         let postgres = desired.postgres
         guard let name = item.text, TextRule.databaseName.isMet(by: name) else { return }
         if name != postgres.database, postgres.catalog.databases[name] == nil {
-            let known = Set(postgres.catalog.databases.keys).union([postgres.database]).sorted()
+            let known = Set(postgres.catalog.databases.keys.prefix(200) + [postgres.database])
+                .sorted()
             error(
                 item.mark, "\(path) names \(name), which is no declared database",
                 hint: Suggestion.hint(name, known, kind: "declared databases"))
@@ -68,10 +69,17 @@ extension Checks {
         }
         guard let from = role.from, !from.isEmpty else { return }
         let mark = view["from"].keyMark
-        guard RoleRules.hasServers(from, in: desired) else {
+        guard from.contains(RoleRules.servers) else {
             let hint = "add the word \(RoleRules.servers) to it"
             if let user = desired.services(of: role).first {
                 error(mark, "\(path).from keeps out the service \(user.name)", hint: hint)
+            } else if desired.haproxy != nil,
+                let network = RoleRules.networkWithServer(from, in: desired)
+            {
+                error(
+                    mark,
+                    "\(path).from has \(network) with servers of the cluster, and so lets in whoever reaches HAProxy",
+                    hint: "if that is meant, \(hint)")
             } else if desired.haproxy != nil {
                 warn(
                     mark,

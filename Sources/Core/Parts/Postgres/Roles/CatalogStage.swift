@@ -44,14 +44,16 @@ struct CatalogStage: Stage {
         guard let reading = seen else { return [] }
         guard let seen = reading.value else {
             draft.wait(
-                for: "roles and databases",
-                "they could not be looked at: \(reading.reason ?? ""). Apply again once they can")
+                for: "each role and database",
+                "the leader did not tell of them (\(reading.reason ?? "")). Apply again once it answers")
             return []
         }
         refuseUnknownRoles(seen)
         var last = giveRoles(seen, after: after)
+        let groups = declared.groups
         for name in declared.sharedDatabases.union(declared.databases.keys).sorted() {
-            let causes = causes(ofDatabase: name, seen)
+            let own = Catalog.Right.allCases.map { $0.group(of: name) }.filter(groups.contains)
+            let causes = causes(ofDatabase: name, sharedBy: own, seen)
             guard !causes.isEmpty else { continue }
             let task = GiveDatabase(name: name, isNew: seen.databases[name] == nil)
             last += add("give-database:\(name)", task, causes, after: after + last)
@@ -63,6 +65,9 @@ struct CatalogStage: Stage {
         let marks = marks
         let changes = declared.roles.compactMap { change($0.key, $0.value, seen, marks) }
             .sorted { $0.name < $1.name }
+        for (name, role) in declared.roles.sorted(by: { $0.key < $1.key }) {
+            if let seen = seen.roles[name] { tell(of: name, role, seen) }
+        }
         guard !changes.isEmpty else { return [] }
         let renewed = changes.filter { $0.getsPassword && !$0.isNew }.map(\.name)
         if !renewed.isEmpty {
@@ -82,14 +87,31 @@ struct CatalogStage: Stage {
             after: after, told: all.joined(separator: "\n"))
     }
 
-    private func causes(ofDatabase name: String, _ seen: ObservedCatalog) -> [Cause] {
+    private func tell(of name: String, _ role: Catalog.Role, _ seen: ObservedCatalog.Role) {
+        let others = RoleChange.foreignGroups(role, seen)
+        if !others.isEmpty {
+            draft.notes.append(
+                .undeclared(object: "role \(name)", what: "memberOf \(others.listed)"))
+        }
+        guard !seen.inherits, role.groups.contains(where: { Catalog.database(of: $0) != nil })
+        else { return }
+        draft.advise(
+            "\(name) has NOINHERIT, so reads and writes may give it nothing. To change that:"
+                + " ALTER ROLE \"\(name)\" INHERIT")
+    }
+
+    private func causes(ofDatabase name: String, sharedBy groups: [String], _ seen: ObservedCatalog)
+        -> [Cause]
+    {
         let wanted = declared.databases[name] ?? Catalog.Database()
         let found = seen.databases[name]
         var causes: [Cause] = found == nil ? [.missing("\(name) does not exist")] : []
         if let owner = wanted.owner, owner != found?.owner {
             causes.append(.field("owner", from: found?.owner ?? "(none)", to: owner))
         }
-        guard found == nil || found?.extensions != nil else {
+        guard
+            found == nil || found?.extensions != nil || wanted.extensions.isEmpty && groups.isEmpty
+        else {
             draft.wait(for: "database \(name)", "nobody could look into it")
             return []
         }
@@ -102,13 +124,11 @@ struct CatalogStage: Stage {
         if !left.isEmpty {
             causes.append(.topology("left the manifest, and stay: extensions \(left.listed)"))
         }
-        let groups = Set(declared.roles.values.lazy.flatMap(\.groups))
-            .filter { Catalog.database(of: $0) == name }
         if groups.contains(where: { seen.roles[$0] == nil })
             || !groups.isEmpty
                 && (found?.lacking != 0 || wanted.owner ?? found?.owner != found?.owner)
         {
-            causes.append(.missing("its readers and writers lack rights on its tables"))
+            causes.append(.missing("the rights of its readers and writers do not fit its tables"))
         }
         return causes
     }
@@ -127,7 +147,7 @@ struct CatalogStage: Stage {
     }
 
     private func refuseUnknownRoles(_ seen: ObservedCatalog) {
-        let named = Set(declared.roles.values.lazy.flatMap(\.groups))
+        let named = declared.groups
             .union(declared.databases.values.compactMap(\.owner))
         for name in named.sorted()
         where declared.roles[name] == nil && seen.roles[name] == nil

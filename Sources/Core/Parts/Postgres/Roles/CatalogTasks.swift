@@ -71,7 +71,7 @@ struct GiveRoles: CatalogTask {
     func statements(_ blueprint: Blueprint) throws(MissingFact) -> String {
         let desired = blueprint.topology.desired
         let (roles, marks) = (desired.postgres.catalog.roles, PasswordMarks(blueprint))
-        let groups = Set(changes.flatMap { roles[$0.name]?.groups ?? [] })
+        let groups = Set(changes.flatMap(\.joins))
             .filter { Catalog.database(of: $0) != nil }
         var sql = "BEGIN;\n"
         for name in groups.sorted() + changes.map(\.name) {
@@ -84,8 +84,19 @@ struct GiveRoles: CatalogTask {
             let (name, text) = (SQL.identifier(change.name), SQL.literal(change.name))
             let login = role.mayLogIn.map { $0 ? " LOGIN" : " NOLOGIN" } ?? ""
             sql += "ALTER ROLE \(name)\(login) CONNECTION LIMIT \(role.connections ?? -1);\n"
-            sql += change.leaves.map { "REVOKE \(SQL.identifier($0)) FROM \(name);\n" }.joined()
-            sql += role.groups.sorted().map { "GRANT \(SQL.identifier($0)) TO \(name);\n" }.joined()
+            // Since PostgreSQL 16 each grantor's membership counts by itself.
+            for group in change.leaves {
+                sql += """
+                    SELECT format('REVOKE %s FROM %s', roleid::regrole, member::regrole)
+                      || CASE WHEN current_setting('server_version_num')::int < 160000 THEN ''
+                        ELSE ' GRANTED BY ' || grantor::regrole END
+                    FROM pg_auth_members
+                    WHERE (pg_get_userbyid(roleid), pg_get_userbyid(member)) = (\(SQL.literal(group)), \(text))
+                    \\gexec
+
+                    """
+            }
+            sql += change.joins.map { "GRANT \(SQL.identifier($0)) TO \(name);\n" }.joined()
             sql += note("role", change.name, role.groups)
             guard change.getsPassword else { continue }
             guard let password = role.password.flatMap({ blueprint.secrets?[$0] }),
@@ -165,15 +176,17 @@ struct DropRole: CatalogTask {
 
     func statements(_: Blueprint) -> String {
         let (role, text) = (SQL.identifier(name), SQL.literal(name))
-        var sql = ""
+        // Its rules of access are gone by now.
+        var sql = SQL.run(
+            "ALTER ROLE \(role) NOLOGIN", where: "\(text) IN (SELECT rolname FROM pg_roles)")
         for database in defaultsIn {
             sql += SQL.connect(to: database)
             sql += """
-                SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I REVOKE ALL ON %s FROM %I',
-                  \(text), objects, rolname)
-                FROM pg_roles, unnest('{SCHEMAS,TABLES,SEQUENCES}'::text[]) AS objects
-                WHERE rolname IN ('reads:' || current_database(), 'writes:' || current_database())
-                  AND \(text) IN (SELECT rolname FROM pg_roles)
+                SELECT DISTINCT format('ALTER DEFAULT PRIVILEGES FOR ROLE %s %s REVOKE ALL ON %s FROM %s',
+                  defaclrole::regrole, 'IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace,
+                  '{"n": "SCHEMAS", "r": "TABLES", "S": "SEQUENCES"}'::json ->> defaclobjtype::text, grantee::regrole)
+                FROM pg_default_acl, aclexplode(defaclacl)
+                WHERE pg_get_userbyid(defaclrole) = \(text) AND pg_get_userbyid(grantee) ~ '^(reads|writes):'
                 \\gexec
 
                 """

@@ -9,7 +9,7 @@ package struct ObservedCatalog: Equatable, Sendable, Codable {
 
     struct Role: Equatable, Sendable, Codable {
         var login = false
-        var superuser = false
+        var inherits = true
         var connections: Int?
         var groups: [String]?
         /// What keeps it from being dropped, by databases. The empty name is the cluster itself.

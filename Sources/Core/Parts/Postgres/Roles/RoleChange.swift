@@ -5,6 +5,7 @@ struct RoleChange: Hashable, Sendable {
     var getsPassword = false
     /// Groups that the manifest gave it, and has no more.
     var leaves: [String] = []
+    var joins: [String] = []
     var causes: [Cause] = []
 
     /// `nil`: nothing does.
@@ -25,18 +26,21 @@ struct RoleChange: Hashable, Sendable {
         }
         let limits = [seen.connections, role.connections].map { $0.map(String.init) ?? "(any)" }
         differs("connections", limits[0], limits[1])
-        // Groups that somebody else gave it stay.
-        let given = role.groups.union(seen.given ?? [])
-        let groups = Set(seen.groups ?? []).filter {
-            given.contains($0) || Catalog.database(of: $0) != nil
-        }
+        let groups = Set(seen.groups ?? []).subtracting(Self.foreignGroups(role, seen))
         if groups != role.groups {
             leaves = groups.subtracting(role.groups).sorted()
+            joins = role.groups.subtracting(groups).sorted()
             for (old, new) in zip(Self.fields(groups), Self.fields(role.groups)) {
                 differs(old.key, old.names.listed, new.names.listed)
             }
         }
         if causes.isEmpty { return nil }
+    }
+
+    /// Those that no apply gave it. They stay.
+    static func foreignGroups(_ role: Catalog.Role, _ seen: ObservedCatalog.Role) -> Set<String> {
+        Set(seen.groups ?? []).subtracting(role.groups).subtracting(seen.given ?? [])
+            .filter { Catalog.database(of: $0) == nil }
     }
 
     /// Groups as the manifest writes them.

@@ -1,6 +1,6 @@
 /// `from` and `tls` of roles, as lines of `pg_hba` that stand before all others. PgBouncer reads the same kind.
 struct RoleRules {
-    private let desired: Desired
+    private let isForPooler: Bool
     /// Roles with the same rules share their lines.
     private let groups: [(rule: Rule, roles: [String])]
 
@@ -8,6 +8,8 @@ struct RoleRules {
         /// `nil`: all.
         var networks: [String]?
         var hasServers = false
+        /// One of the services that have its password comes through PgBouncer.
+        var isPooled = false
         var needsTLS: Bool
     }
 
@@ -20,13 +22,18 @@ struct RoleRules {
     /// Postgres' word for its own network: docker's.
     static let ownNetwork = "samenet"
 
-    init(_ desired: Desired) {
-        self.desired = desired
+    /// PgBouncer has no such word. Docker takes its networks from these, and so do others.
+    private static let dockersNetworks = ["172.16.0.0/12", "192.168.0.0/16"]
+
+    init(_ desired: Desired, isForPooler: Bool = false) {
+        self.isForPooler = isForPooler
         var names: [Rule: [String]] = [:]
         for (name, role) in desired.postgres.catalog.roles where role.hasRules {
             var rule = Rule(needsTLS: role.needsTLS)
             if let from = role.from {
-                rule.hasServers = Self.hasServers(from, in: desired)
+                rule.hasServers = from.contains(Self.servers)
+                rule.isPooled =
+                    isForPooler && desired.services(of: role).contains(where: \.usesPooler)
                 let all = from + (rule.hasServers ? Self.addresses(of: desired) : [])
                 rule.networks = Set(all.filter { $0 != Self.servers }.map(\.asNetwork)).sorted()
             }
@@ -37,11 +44,9 @@ struct RoleRules {
 
     var isEmpty: Bool { groups.isEmpty }
 
-    /// One server stands for all. Else it would depend on who leads whether a login works.
-    static func hasServers(_ from: [String], in desired: Desired) -> Bool {
-        from.contains { network in
-            network == servers || addresses(of: desired).contains(where: network.includes)
-        }
+    /// The first of these networks that has a server of the cluster.
+    static func networkWithServer(_ from: [String], in desired: Desired) -> String? {
+        from.first { addresses(of: desired).contains(where: $0.includes) }
     }
 
     private static func addresses(of desired: Desired) -> [String] {
@@ -49,16 +54,16 @@ struct RoleRules {
     }
 
     /// They let nobody in whom the later rules would refuse.
-    /// - Parameters:
-    ///   - plain: who may connect without TLS by the later rules: networks, `all`, or `ownNetwork`.
-    ///   - docker: what stands for docker's networks.
-    func lines(plain: [String], docker: [String]) -> [String] {
+    /// - Parameter plain: who may connect without TLS by the later rules: networks, `all`, or `ownNetwork`.
+    func lines(plain: [String]) -> [String] {
         groups.flatMap { rule, roles in
             // Before PostgreSQL 14 a line has 8192 bytes.
             stride(from: 0, to: roles.count, by: 100).flatMap { first in
                 let users = roles[first...].prefix(100).map { "\"\($0)\"" }.joined(separator: ",")
                 var lines = rule.needsTLS ? ["hostnossl all \(users) all reject"] : []
                 guard let networks = rule.networks else { return lines }
+                let docker =
+                    !isForPooler ? [Self.ownNetwork] : rule.isPooled ? Self.dockersNetworks : []
                 for network in networks + (rule.hasServers ? docker : []) {
                     let isPlain = plain.contains {
                         $0 == "all" || $0 == network || $0.includes(network: network)
@@ -107,15 +112,6 @@ struct RoleRules {
                 .map { Cause.field("\(name).\($0)", from: $1[0], to: $1[1]) }
         }
         return causes.isEmpty ? [change.cause] : causes
-    }
-
-    /// For PgBouncer, which has no word for its own network. Docker takes its networks from these, and so do
-    /// others: they count only where a service of such a role comes that way.
-    var networksOfServices: [String] {
-        let isNeeded = desired.postgres.catalog.roles.values.contains {
-            $0.from != nil && desired.services(of: $0).contains(where: \.usesPooler)
-        }
-        return isNeeded ? ["172.16.0.0/12", "192.168.0.0/16"] : []
     }
 }
 

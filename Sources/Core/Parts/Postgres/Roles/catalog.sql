@@ -8,7 +8,9 @@ SELECT EXISTS (SELECT FROM pg_class JOIN pg_roles ON pg_roles.oid = relowner
 \endif
 WITH declared(kind, name, items, mark, verifier) AS (:declared),
 groups AS (
-  SELECT member, json_agg(DISTINCT pg_get_userbyid(roleid)) AS names FROM pg_auth_members GROUP BY 1),
+  SELECT member, json_agg(DISTINCT pg_get_userbyid(roleid)) AS names FROM pg_auth_members AS one
+  -- Since PostgreSQL 16, whoever makes a role is its member, without its rights.
+  WHERE NOT to_jsonb(one) @> '{"inherit_option": false, "set_option": false}' GROUP BY 1),
 ties AS (
   SELECT role, json_object_agg(database, tie) AS by_database FROM (
     SELECT refobjid AS role, coalesce(datname, '') AS database, (ARRAY['defaults', 'rights', 'objects'])[
@@ -20,7 +22,7 @@ ties AS (
 SELECT json_strip_nulls(json_build_object(
   'roles', (
     SELECT json_object_agg(rolname, json_build_object(
-      'login', rolcanlogin, 'superuser', rolsuper, 'connections', nullif(rolconnlimit, -1),
+      'login', rolcanlogin, 'inherits', rolinherit, 'connections', nullif(rolconnlimit, -1),
       'groups', groups.names, 'ties', ties.by_database, 'given', items,
       'mark', CASE verifier WHEN encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex') THEN mark END))
     FROM pg_authid LEFT JOIN groups ON member = oid LEFT JOIN ties ON role = oid

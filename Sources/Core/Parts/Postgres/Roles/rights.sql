@@ -1,4 +1,4 @@
--- What those who read or write this database may not do yet, as the statements that let them. See ObservedCatalog.swift.
+-- The statements that give this database's readers and writers their rights, and no more. See ObservedCatalog.swift.
 WITH groups AS (
   SELECT oid, quote_ident(rolname) AS name, tables, sequences FROM pg_roles JOIN (VALUES
     ('reads:', '{SELECT}'::text[], '{SELECT}'::text[]),
@@ -15,23 +15,36 @@ schemas AS (
     AND obj_description(oid, 'pg_namespace') IS DISTINCT FROM 'Restored by Matriarch'
     AND ('pg_namespace'::regclass, oid) NOT IN (TABLE of_extensions)),
 tables AS (
-  SELECT oid, relowner, relkind = 'S' AS is_sequence FROM pg_class
+  SELECT oid, relowner, relnamespace, relkind = 'S' AS is_sequence FROM pg_class
   WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relnamespace IN (SELECT oid FROM schemas)
     AND ('pg_class'::regclass, oid) NOT IN (TABLE of_extensions)
     AND (current_database() <> 'postgres' OR relname !~ '^(postgres_log|failed_authentication)[_0-9]*$')),
 -- Who is likely to make the next table.
 makers(oid) AS (
   SELECT datdba FROM pg_database WHERE datname = current_database() UNION SELECT 'postgres'::regrole
-  UNION SELECT relowner FROM tables UNION SELECT nspowner FROM schemas WHERE pg_get_userbyid(nspowner) !~ '^pg_')
+  UNION SELECT relowner FROM tables UNION SELECT nspowner FROM schemas WHERE pg_get_userbyid(nspowner) !~ '^pg_'),
+-- Superusers also make what belongs to Spilo and Supabase, so their defaults are for the schemas that they use.
+places(maker, schema) AS (
+  SELECT oid, 0::oid FROM makers JOIN pg_roles USING (oid) WHERE NOT rolsuper
+  UNION ALL SELECT makers.oid, schemas.oid FROM makers JOIN pg_roles USING (oid), schemas
+  WHERE rolsuper AND (nspowner = makers.oid OR schemas.oid = to_regnamespace('public')
+    OR (makers.oid, schemas.oid) IN (SELECT relowner, relnamespace FROM tables)))
 SELECT format('GRANT CONNECT ON DATABASE %I TO %s', current_database(), name) FROM groups
 WHERE NOT has_database_privilege(groups.oid, current_database(), 'CONNECT')
 UNION ALL
-SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %s GRANT %s ON %s TO %s',
-  makers.oid::regrole, array_to_string(rights, ', '), objects, name)
-FROM groups, makers, LATERAL (VALUES ('n', 'SCHEMAS', '{USAGE}'), ('r', 'TABLES', tables),
+SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %s %s GRANT %s ON %s TO %s', maker::regrole,
+  'IN SCHEMA ' || nullif(schema, 0)::regnamespace, array_to_string(rights, ', '), objects, name)
+FROM groups, places, LATERAL (VALUES ('n', 'SCHEMAS', '{USAGE}'), ('r', 'TABLES', tables),
   ('S', 'SEQUENCES', sequences)) AS kinds(kind, objects, rights)
-WHERE NOT rights <@ ARRAY(SELECT privilege_type FROM pg_default_acl, aclexplode(defaclacl)
-  WHERE (defaclrole, defaclnamespace, defaclobjtype::text, grantee) = (makers.oid, 0::oid, kind, groups.oid))
+WHERE (schema = 0 OR kind <> 'n') AND NOT rights <@ ARRAY(SELECT privilege_type FROM pg_default_acl, aclexplode(defaclacl)
+  WHERE (defaclrole, defaclnamespace, defaclobjtype::text, grantee) = (maker, schema, kind, groups.oid))
+UNION ALL
+-- What an extension made has got the defaults, too.
+SELECT DISTINCT format('REVOKE ALL ON %s FROM %s', pg_class.oid::regclass, name)
+FROM groups, pg_class, aclexplode(relacl)
+WHERE (grantee, grantor) = (groups.oid, relowner) AND relpersistence <> 't'
+  AND pg_class.oid NOT IN (SELECT oid FROM tables)
+  AND (SELECT nspname FROM pg_namespace WHERE oid = relnamespace) <> '_timescaledb_internal'
 UNION ALL
 SELECT format('GRANT USAGE ON SCHEMA %s TO %s', schemas.oid::regnamespace, name) FROM groups, schemas
 WHERE NOT has_schema_privilege(groups.oid, schemas.oid, 'USAGE')

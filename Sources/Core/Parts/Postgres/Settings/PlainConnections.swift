@@ -62,7 +62,7 @@ extension ContainerBuilder {
             for: plain, people: value("PAM_OAUTH2") == nil ? nil : value("HUMAN_ROLE") ?? "zalandos"
         )
         guard !roles.isEmpty else { return rules }
-        return roles.lines(plain: plain, docker: [RoleRules.ownNetwork]) + [RoleRules.end]
+        return roles.lines(plain: plain) + [RoleRules.end]
             + (isClosed ? [] : [RoleRules.standIn]) + rules
     }
 }
