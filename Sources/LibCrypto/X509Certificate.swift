@@ -89,6 +89,28 @@ import CCrypto
             && X509_verify(handle, X509_get0_pubkey(other.handle)) == 1
     }
 
+    /// Why the strictest program would refuse it, its dates aside; `nil`: none would.
+    /// - Parameter chain: who has signed it, up to the root.
+    package func refusal(below chain: [X509Certificate], asServer isServer: Bool) -> String? {
+        let (store, context) = unsafe (X509_STORE_new(), X509_STORE_CTX_new())
+        defer {
+            unsafe X509_STORE_CTX_free(context)
+            unsafe X509_STORE_free(store)
+            ERR_clear_error()
+        }
+        for above in chain { unsafe X509_STORE_add_cert(store, above.handle) }
+        guard unsafe X509_STORE_CTX_init(context, store, handle, nil) == 1 else {
+            return "libcrypto could not check it"
+        }
+        unsafe X509_STORE_CTX_set_flags(
+            context, UInt(X509_V_FLAG_X509_STRICT | X509_V_FLAG_NO_CHECK_TIME))
+        unsafe X509_STORE_CTX_set_purpose(
+            context, isServer ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT)
+        guard unsafe X509_verify_cert(context) != 1 else { return nil }
+        return unsafe String(
+            cString: X509_verify_cert_error_string(Int(X509_STORE_CTX_get_error(context))))
+    }
+
     /// Host names and addresses that it is for, as openssl prints them.
     package var names: [String] {
         defer { ERR_clear_error() }

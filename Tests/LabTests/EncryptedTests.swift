@@ -202,7 +202,8 @@ extension LabTests {
             let (certificate, key) = (Self.trusted, Self.trusted + ".key")
             _ = try run(
                 "openssl",
-                "req -x509 -newkey rsa:2048 -nodes -days 400 -subj /CN=own".split(separator: " ")
+                "req -x509 -newkey rsa:2048 -nodes -days 400 -subj /CN=own -addext keyUsage=keyCertSign"
+                    .split(separator: " ")
                     .map(String.init) + ["-keyout", key, "-out", certificate])
             let manifest = try Self.plain().replacing("stats: 7000", "stats: 7000, gateway: 8443")
                 .replacing(

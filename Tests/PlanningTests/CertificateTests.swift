@@ -250,6 +250,12 @@ struct CertificateTests {
                 "ca.pem lacks who has signed it; expected each certificate above it, up to the root"
             ),
         ]
+        // What `openssl req -x509` makes by itself: the first member never came up.
+        let lax = OwnAuthority("lax", usage: "serverAuth,clientAuth")
+        #expect(
+            try problem(Self.own, ["ca-key": lax.key, TLS.certificateSecret: lax.pem])
+                == "ca.pem would be refused by the members (CA cert does not include key usage extension); expected an authority for servers and clients of any name, with a critical basicConstraints and keyUsage keyCertSign"
+        )
         for (key, pem, text) in cases {
             #expect(try problem(Self.own, ["ca-key": key, TLS.certificateSecret: pem]) == text)
         }

@@ -12,11 +12,15 @@ package struct OwnAuthority {
     /// - Parameter above: `nil`: it signs itself.
     package init(
         _ name: String, below above: OwnAuthority? = nil, until end: Int64 = 4_000_000_000,
-        maySign: Bool = true
+        maySign: Bool = true, usage: String = "keyCertSign"
     ) {
         let content = X509Certificate.Content(
             name: name, life: 0...end,
-            extensions: ["basicConstraints": "CA:\(maySign)", "subjectKeyIdentifier": "hash"])
+            extensions: [
+                "basicConstraints": "critical,CA:\(maySign)", "subjectKeyIdentifier": "hash",
+                "authorityKeyIdentifier": "keyid",
+                usage == "keyCertSign" ? "keyUsage" : "extendedKeyUsage": usage,
+            ])
         guard let key = PrivateKey(seed: Digest.sha256(name.utf8)),
             let made = X509Certificate(
                 content, for: key, issuer: above?.certificate, signer: above?.privateKey ?? key)

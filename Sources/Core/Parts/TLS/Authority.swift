@@ -34,7 +34,7 @@ package struct Authority: Sendable {
             }
             self.key = key
             chain = X509Certificate.all(in: text.reveal())
-            if let fault = Self.fault(of: chain, key, name) {
+            if let fault = Self.fault(of: chain, key, name) ?? refusal {
                 throw Problem(description: "\(path) \(fault)")
             }
         }
@@ -77,6 +77,20 @@ package struct Authority: Sendable {
         let isWhole = zip(chain, chain.dropFirst() + [root]).allSatisfy { $0.isSigned(by: $1) }
         return isWhole
             ? nil : "lacks who has signed it; expected each certificate above it, up to the root"
+    }
+
+    /// By a trial of both kinds. Patroni checks strictly since Python 3.13, and would not find etcd any more.
+    private var refusal: String? {
+        [[], ["localhost", "127.0.0.1"]].lazy.compactMap { names -> String? in
+            let text = try? issue(to: "trial", names: names, life: Self.managedLife, chain: chain)
+            guard let made = X509Certificate.all(in: text?.reveal() ?? "").first else {
+                return "it can't sign, as it lacks a subjectKeyIdentifier"
+            }
+            return made.refusal(below: chain, asServer: !names.isEmpty)
+        }.first.map {
+            "would be refused by the members (\($0)); expected an authority for servers and clients"
+                + " of any name, with a critical basicConstraints and keyUsage keyCertSign"
+        }
     }
 
     /// From 2020 to 2099.
