@@ -79,7 +79,7 @@ extension Observed {
     /// Its containers and files, in the place of those of the same names.
     package mutating func place(_ blueprint: Blueprint) {
         let desired = blueprint.topology.desired
-        for (address, spec) in blueprint.containers {
+        for (address, spec) in blueprint.containers.sorted(by: { $0.key < $1.key }) {
             let container = ObservedContainer(made: spec, as: address.service, of: desired)
             nodes[address.node] = nodes[address.node]?.map { shown in
                 var shown = shown

@@ -14,5 +14,5 @@ plan: |
 seen: { catalog: too many clients already }
 plan: |
   [] -> #1 write:node-1, env/app.env (differs) → as declared
-  note: roles and databases has to wait: they could not be looked at: too many clients already. Apply again once they can
+  note: each role and database has to wait: the leader did not tell of them (too many clients already). Apply again once it answers
   note: app has to wait: its role in the database has yet to get its password. That needs a leader, every server, and no failsafe mode
