@@ -140,7 +140,8 @@ struct SSHDialer {
                 }
             throw SSHRefusal(
                 text: "\(hop.title): the name \(settings.hostName) cannot be resolved: \(reason)."
-                    + " Check the node's address in the manifest, and DNS on this machine")
+                    + " Check the node's address in the manifest, and DNS on this machine"
+                    + hop.unfollowed)
         } catch {
             throw SSHRefusal(text: "\(hop.title): \(error)")
         }

@@ -36,7 +36,7 @@ struct SSHIdentity {
         self.path = path
         let beside = try? LocalFiles.read("\(path).pub")
         do {
-            text = try LocalFiles.read(path)
+            text = Self.mended(try LocalFiles.read(path))
         } catch {
             // OpenSSH takes a lone public key too: the agent then signs.
             guard error.isMissing, let beside, let key = Self.publicKey(in: beside) else {
@@ -69,6 +69,21 @@ struct SSHIdentity {
                 || words.contains("Proc-Type: 4,ENCRYPTED")
             publicKey = beside.flatMap(Self.publicKey)
         }
+    }
+
+    /// A key that went through a pipeline's variable may have lost its lines, or got quotes and indentation.
+    private static func mended(_ text: [UInt8]) -> [UInt8] {
+        let parts = String(decoding: text.prefix(1 << 16), as: UTF8.self).split(
+            separator: "-----", omittingEmptySubsequences: false)
+        guard parts.count == 5, parts[1].hasPrefix("BEGIN "), parts[1].hasSuffix(" PRIVATE KEY")
+        else { return text }
+        let digits = Array(parts[2].replacing("\\n", with: "").utf8.filter { $0 > 0x20 })
+        // Headers of an old encrypted one need their lines.
+        guard Base64.decode(digits) != nil else { return text }
+        let lines = stride(from: 0, to: digits.count, by: 64).flatMap {
+            digits[$0...].prefix(64) + [0x0A]
+        }
+        return Array("-----\(parts[1])-----\n".utf8) + lines + "-----\(parts[3])-----\n".utf8
     }
 
     /// `type base64 comment`.

@@ -11,6 +11,7 @@ struct SSHLogin {
     ) async throws(SSHRefusal) {
         let signing = SigningTime()
         var offers = await SSHOffers(hop: hop, passphrase: passphrase, signing: signing)
+        var refused = 0
         for offer in offers.list {
             do {
                 try await connection.authenticate(
@@ -20,8 +21,14 @@ struct SSHLogin {
             } catch {
                 switch error {
                 case .library(_, let code, let text):
+                    if code == -18 { refused += 1 }
+                    // libssh2 has no code for a server that ends the talk after too many keys.
+                    if code != -18, refused > 1,
+                        await methods(connection, by: deadline + signing.total) == nil
+                    {
+                        throw tooMany(offers.list, refused: refused)
+                    }
                     offers.remarks.append(explain(offer, code, text))
-                    // The server may end the talk after too many keys.
                     if [-13, -43, -7].contains(code) {
                         throw refusal(offers.remarks, methods: nil, hasOffered: true)
                     }
@@ -34,9 +41,27 @@ struct SSHLogin {
                 }
             }
         }
-        let methods = await connection.acceptedMethods(
-            user: hop.settings.user, limit: hop.limit(until: deadline + signing.total))
+        let methods = await methods(connection, by: deadline + signing.total)
         throw refusal(offers.remarks, methods: methods, hasOffered: !offers.list.isEmpty)
+    }
+
+    /// `nil`: the server says nothing any more.
+    private func methods(
+        _ connection: SSHConnection, by deadline: ContinuousClock.Instant
+    ) async -> String? {
+        await connection.acceptedMethods(user: hop.settings.user, limit: hop.limit(until: deadline))
+    }
+
+    private func tooMany(_ offers: [SSHOffers.Offer], refused: Int) -> SSHRefusal {
+        let way =
+            hop.node == nil
+            ? "by IdentityFile and IdentitiesOnly in ~/.ssh/config"
+            : "in the manifest: ssh: { identity: ~/.ssh/… }"
+        return SSHRefusal(
+            text:
+                "\(hop.title): \(NoAnswer.refusedLogin): the server ended it after too many keys. It"
+                + " refused \(refused) of \(offers.count), and saw no more. Name the right one"
+                + " \(way)\(hop.unfollowed)")
     }
 
     private func refusal(_ remarks: [String], methods: String?, hasOffered: Bool) -> SSHRefusal {
@@ -58,16 +83,9 @@ struct SSHLogin {
                     + "or put it in the agent (ssh-add)"
             }
         return SSHRefusal(
-            text: "\(hop.title): the login failed: \(tried)\(accepted). \(advice)\(unfollowed)")
-    }
-
-    /// What OpenSSH might have logged in by and we do not heed, for the one who wonders why.
-    private var unfollowed: String {
-        let notes = hop.settings.notes
-        return notes.isEmpty
-            ? ""
-            : ". Notes on the OpenSSH configuration:"
-                + " " + notes.map(\.description).joined(separator: "; ")
+            text:
+                "\(hop.title): \(NoAnswer.refusedLogin): \(tried)\(accepted). \(advice)\(hop.unfollowed)"
+        )
     }
 
     private func explain(_ offer: SSHOffers.Offer, _ code: Int32, _ text: String) -> String {
@@ -90,5 +108,15 @@ struct SSHLogin {
     static func seconds(_ duration: Duration) -> String {
         let (seconds, attoseconds) = duration.components
         return attoseconds == 0 ? "\(seconds) s" : "\(duration)"
+    }
+}
+
+extension SSHHop {
+    /// What OpenSSH might have got there by and we do not heed, for the one who wonders why.
+    var unfollowed: String {
+        settings.notes.isEmpty
+            ? ""
+            : ". Notes on the OpenSSH configuration: "
+                + settings.notes.map(\.description).joined(separator: "; ")
     }
 }

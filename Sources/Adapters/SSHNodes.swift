@@ -151,9 +151,9 @@ package actor SSHNodes: NodeShell {
         guard let node = nodes[name] else {
             throw .unreachable("\(name): the manifest has no such node")
         }
-        let shell = node.ssh.sudo ? "sudo -n sh -c " : "sh -c "
         let mark = isMarked ? "echo \(Self.mark); echo \(Self.mark) >&2\n" : ""
-        let command = shell + ShellWord.quoted(mark + script.text)
+        let command =
+            (node.ssh.sudo ? "sudo -n " : "") + ShellWord.line(running: mark + script.text)
         // One packet carries it, and libssh2 has room for 35,000 bytes.
         guard command.utf8.count <= 32_000 else {
             throw .unreachable(

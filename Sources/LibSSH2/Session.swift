@@ -124,11 +124,12 @@ enum Progress { case done, again }
     func authenticate(
         user: String, privateKey: [UInt8], publicKey: String?, passphrase: String?
     ) throws(SSHError) -> Progress {
-        let code = unsafe privateKey.withUnsafeBufferPointer { key in
+        // Before 1.11 libssh2 reads it up to a NUL byte, whatever its length is said to be.
+        let code = unsafe (privateKey + [0]).withUnsafeBufferPointer { key in
             unsafe key.withMemoryRebound(to: CChar.self) { key in
                 unsafe libssh2_userauth_publickey_frommemory(
                     pointer, user, user.utf8.count, publicKey, publicKey?.utf8.count ?? 0,
-                    key.baseAddress, key.count, passphrase)
+                    key.baseAddress, privateKey.count, passphrase)
             }
         }
         return try progress(Int(code), "public key")

@@ -14,6 +14,19 @@ struct ShellWordTests {
         #expect(try ShellWord.quote("it's") == "'it'\\''s'")
     }
 
+    /// With fish as root's shell no server could be looked at.
+    @Test(
+        "a script arrives as it is, whatever the login shell is",
+        arguments: ["/bin/sh", "/bin/bash", "/usr/bin/fish", "/usr/bin/tcsh"])
+    func loginShells(path: String) throws {
+        let bytes = String(String.UnicodeScalarView((1...127).compactMap(Unicode.Scalar.init)))
+        for text in [bytes, #"\\' \' !! !$ %s %% \0471 \n"#, "-é'\u{301}\n\n"] {
+            let line = ShellWord.line(running: "printf %s \(ShellWord.quoted(text)); exit 7\n")
+            let outcome = try Running([path, "-c", line]).end()
+            #expect(outcome.status == 7 && outcome.output == text, "\(outcome.text)")
+        }
+    }
+
     @Test("a NUL byte is refused, not cut off")
     func nul() {
         #expect(throws: UnquotableText(text: "a\0b")) { try ShellWord.quote("a\0b") }

@@ -16,6 +16,7 @@ WORLD.yaml, of which every part may be left out:
         listens: { postgres: ["0.0.0.0:5432"] }   programs outside docker, and where
         names: [db.example]    other names that lead there
         silent: true           nothing answers at its SSH port
+        shell: /usr/bin/fish   the login shell of its users
         rests: 600             it is marked as in maintenance, for so many seconds
         projects:              compose files by their project's name, each brought up in /opt/NAME; one of
                                the project of `applied` was brought up after that
@@ -86,11 +87,11 @@ def run(*words):
     subprocess.run([str(w) for w in words], check=True, stdout=subprocess.DEVNULL)
 
 
-def own_etc(place, home, **files):
+def own_etc(place, home, shell="/bin/sh", **files):
     """An /etc like the machine's, but for some files."""
     users = (
-        f"root:x:0:0:root:{home}:/bin/sh\n"
-        f"deploy:x:1000:1000:deploy:{home}:/bin/sh\n"
+        f"root:x:0:0:root:{home}:{shell}\n"
+        f"deploy:x:1000:1000:deploy:{home}:{shell}\n"
         "sshd:x:65533:65534::/run/sshd:/bin/false\n"
         "nobody:x:65534:65534::/:/bin/false\n"
     )
@@ -147,6 +148,7 @@ def start(server, docker, login_keys):
     own_etc(
         place / "etc",
         login,
+        server.shell,
         hostname=server.name + "\n",
         hosts="127.0.0.1 localhost\n",
         **{"machine-id": identity},

@@ -56,6 +56,7 @@ class Server:
         self.addresses = [a for a in (about["address"], about.get("private")) if a]
         self.names, self.is_silent = about.get("names", []), about.get("silent", False)
         self.states = about.get("containers", {})
+        self.shell = about.get("shell", "/bin/sh")
         self.rests = about.get("rests")
         self.projects, self.homes = {}, {}  # compose files and folders, by project
         self.files = {}  # (mode, text) by path

@@ -69,6 +69,9 @@ package enum NoAnswer: Error, Equatable, Sendable, CustomStringConvertible {
     /// It was begun, and whether it took effect has to be looked at (connection lost, limit passed).
     case unknownOutcome(String)
 
+    /// In the text of a server that answers, and does not let us in. Saved observations keep only the text.
+    package static let refusedLogin = "the login failed"
+
     package var text: String {
         switch self {
         case .unreachable(let text), .unknownOutcome(let text): text

@@ -213,7 +213,7 @@ package struct Observer: ReadingSource {
             members: desired.membersByService(on: name), memberServices: desired.memberServices,
             beside: beside)
         // One packet of SSH carries it. What does not fit is asked afterwards.
-        if ShellWord.quoted(NodeProbe.query(request).script.text).utf8.count > 31_000 {
+        if ShellWord.line(running: NodeProbe.query(request).script.text).utf8.count > 31_000 {
             request.beside.ofMembers = [:]
         }
         func ask(_ request: ProbeRequest) async -> Reading<Result<Probed, ProbeFailure>> {

@@ -17,6 +17,21 @@ package enum ShellWord {
     package static func quoted(_ text: String) -> String {
         "'\(text.with(#"'\''"#, inPlaceOf: "'"))'"
     }
+
+    /// A line that has `sh` run the script, and means the same to every login shell. Between single quotes fish
+    /// reads backslashes, and csh exclamation marks and the end of a line. So printf puts these back.
+    package static func line(running script: String) -> String {
+        var format: [UInt8] = []
+        for byte in script.utf8 {
+            if let escape = escapes[byte] { format += escape.utf8 } else { format.append(byte) }
+        }
+        return
+            #"sh -c 'exec sh -c "$(printf -- "$0")"' '\#(String(decoding: format, as: UTF8.self))'"#
+    }
+
+    private static let escapes: [UInt8: String] = [
+        0x0A: #"\n"#, 0x21: #"\041"#, 0x25: "%%", 0x27: #"\047"#, 0x5C: #"\134"#,
+    ]
 }
 
 /// A text with a NUL byte, which cannot be an argument of a command.

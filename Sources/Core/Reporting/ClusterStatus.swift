@@ -90,6 +90,13 @@ package struct ClusterStatus: Sendable {
                 + urgent.prefix(1)
         }
         if look.unseen.count == look.topology.desired.nodes.count {
+            if observed.nodes.values.contains(where: {
+                $0.reason?.holds(NoAnswer.refusedLogin) == true
+            }) {
+                return [
+                    "let Matriarch in: a server answers, and takes none of the keys that it was offered"
+                ]
+            }
             // Members answer through the same logins.
             let isNear = observed.members.values.contains { $0.value != nil }
             let first = verdict.causes.first { $0.kind == .unseen && $0.comesBeforePlan }
