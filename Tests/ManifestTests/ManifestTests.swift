@@ -148,7 +148,8 @@ struct ManifestTests {
             .storage: ["ENABLE_IMAGE_TRANSFORMATION", "IMGPROXY_URL"],
             .studio: ["EDGE_FUNCTIONS_MANAGEMENT_FOLDER", "STUDIO_PG_META_URL"] + newKeys
                 + ["SUPABASE_URL"],
-            .functions: ["SUPABASE_URL"], .gateway: ["DASHBOARD_PASSWORD"] + newKeys,
+            .functions: newKeys.map { $0 + "S" } + ["SUPABASE_URL"],
+            .gateway: ["DASHBOARD_PASSWORD"] + newKeys,
         ]
         #expect(missing == expected[kind, default: []])
         #expect(plain.defaults == Set(kind.defaults.keys).subtracting(missing))

@@ -100,10 +100,20 @@ struct Validator {
             // A key one level too high is as common as a misspelt one.
             let owners = object.keys.filter { $0.shape.object?.key(entry.key) != nil }
             if let owner = owners.first?.name { hint = "it belongs under \(owner)" }
+            hint = Self.elsewhere["\(path).\(entry.key)"] ?? hint
         }
         add(entry.mark, "unknown key \(entry.key.shown)\(place)", hint: hint)
         return Suggestion.nearest(to: entry.key, in: names)
     }
+
+    /// What Supabase's own compose file has besides.
+    private static let elsewhere = [
+        "supabase.analytics": logs, "supabase.vector": logs,
+        "supabase.supavisor": "it belongs under services, or take the key pooler in its place",
+        "supabase.db": "leave it out: the key postgres is the database",
+    ]
+    private static let logs =
+        "it belongs under services, or leave it out: matriarch logs shows the logs"
 
     /// Words of compose files for what has another name here.
     private static let ofCompose = [

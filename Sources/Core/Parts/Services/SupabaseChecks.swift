@@ -10,6 +10,7 @@ extension Checks {
                 hint: "it belongs under supabase.rest")
         }
         files()
+        supabaseSettings()
         let realtime = root["supabase"]["realtime"]
         let level = root["postgres"]["configuration"]["postgresql"]["parameters"]["wal_level"]
         if realtime.isPresent, level.text != "logical" {

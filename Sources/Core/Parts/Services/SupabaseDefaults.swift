@@ -92,6 +92,8 @@ extension SupabaseKind {
                 "JWT_SECRET": "${secret.jwt}", "SUPABASE_URL": "http://gateway:8000",
                 "SUPABASE_ANON_KEY": "${secret.anon-key}",
                 "SUPABASE_SERVICE_ROLE_KEY": "${secret.service-role-key}", "VERIFY_JWT": "true",
+                "SUPABASE_PUBLISHABLE_KEYS": #"{"default":"${secret.publishable-key}"}"#,
+                "SUPABASE_SECRET_KEYS": #"{"default":"${secret.secret-api-key}"}"#,
             ]
         case .imgproxy:
             [

@@ -1,0 +1,89 @@
+/// A setting of a Supabase service that is valid by itself, and does not work as it stands. A new case is a row.
+private struct Misfit {
+    var kind: SupabaseKind
+    /// Follows the service's name.
+    var what: String
+    var hint: String
+    var isThere: @Sendable (Service, Desired) -> Bool
+
+    init(
+        _ kind: SupabaseKind, _ what: String, hint: String,
+        where isThere: @escaping @Sendable (Service, Desired) -> Bool
+    ) {
+        (self.kind, self.what, self.hint, self.isThere) = (kind, what, hint, isThere)
+    }
+
+    static let all = [
+        Misfit(
+            .storage, "sends uploads to a bucket called stub",
+            hint: "name yours by GLOBAL_S3_BUCKET, and its region by REGION"
+        ) { storage, _ in
+            storage.environment["STORAGE_BACKEND"] == "s3" && !storage.has("STORAGE_S3_BUCKET")
+                && storage.environment["GLOBAL_S3_BUCKET"] == "stub"
+        },
+        Misfit(
+            .storage, "keeps uploads in a volume of each server, so each has only some of them",
+            hint: "run it on one node, or write STORAGE_BACKEND: s3"
+        ) { storage, _ in
+            storage.nodes.count > 1 && storage.environment["STORAGE_BACKEND"] == "file"
+                // A folder may be one that the servers share.
+                && !storage.volumes.contains { if case .path = $0.source { true } else { false } }
+        },
+        Misfit(
+            .auth, "does not read variables that begin with SMTP_ or MAILER_",
+            hint: "put GOTRUE_ before their names, as in GOTRUE_SMTP_HOST"
+        ) { auth, _ in
+            auth.environment.keys.contains {
+                ($0.hasPrefix("SMTP_") || $0.hasPrefix("MAILER_")) && !auth.has("GOTRUE_\($0)")
+            }
+        },
+        Misfit(
+            .auth, "has no mail server, so nobody who signs up by mail can log in",
+            hint: "name one by GOTRUE_SMTP_HOST, or write GOTRUE_MAILER_AUTOCONFIRM: true"
+        ) { auth, _ in
+            !["GOTRUE_SMTP_HOST", "SMTP_HOST", "GOTRUE_HOOK_SEND_EMAIL_URI"].contains(
+                where: auth.has)
+                && auth.environment["GOTRUE_MAILER_AUTOCONFIRM"] != "true"
+                && auth.environment["GOTRUE_DISABLE_SIGNUP"] != "true"
+                && auth.environment["GOTRUE_EXTERNAL_EMAIL_ENABLED"] != "false"
+        },
+        Misfit(
+            .auth, "finds no mail server by an address with ://",
+            hint: "GOTRUE_SMTP_HOST is a name alone, and GOTRUE_SMTP_PORT its port"
+        ) { auth, _ in
+            auth.environment["GOTRUE_SMTP_HOST"]?.segments.contains {
+                if case .literal(let text) = $0 { text.holds("://") } else { false }
+            } == true
+        },
+        withoutKeys(.storage, "JWT_JWKS"), withoutKeys(.realtime, "API_JWT_JWKS"),
+        withoutKeys(.rest, "PGRST_JWT_SECRET"),
+    ]
+
+    private static func withoutKeys(_ kind: SupabaseKind, _ variable: String) -> Misfit {
+        Misfit(
+            kind, "does not know the keys that auth signs with, and takes everybody for a stranger",
+            hint: "give it the public keys of GOTRUE_JWT_KEYS in \(variable)"
+        ) { service, desired in
+            desired.service(.auth)?.has("GOTRUE_JWT_KEYS") == true && !service.has(variable)
+        }
+    }
+}
+
+extension Service {
+    /// By the manifest's own word.
+    fileprivate func has(_ variable: String) -> Bool {
+        environment[variable] != nil && !defaults.contains(variable)
+    }
+}
+
+extension Checks {
+    mutating func supabaseSettings() {
+        for misfit in Misfit.all {
+            guard let service = desired.service(misfit.kind), misfit.isThere(service, desired)
+            else { continue }
+            warn(
+                root["supabase"][misfit.kind.rawValue].keyMark,
+                "supabase.\(misfit.kind.rawValue) \(misfit.what)", hint: misfit.hint)
+        }
+    }
+}
