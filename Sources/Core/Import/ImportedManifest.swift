@@ -237,6 +237,15 @@ package struct ManifestDraft {
                     + " ones are called \(known.project.name)-SERVICE-1, so change scripts that use the old"
                     + " names", at: ["project"])
         }
+        for place in places
+        where place.container.hasOwnEntrypoint == true && place.container.managedBy == nil
+            && members[MemberName(place.address.service.rawValue)] != nil
+        {
+            note(
+                "\(place.address) starts by an entrypoint of its own, and a new container will not. Put what"
+                    + " that sets into the manifest before you apply. If it reads passwords from files, give"
+                    + " the secrets these values", at: keys(of: place))
+        }
         for place in places {
             let unsaid = unsaid(of: place).filter { !$0.hasPrefix(Self.ownName) }
             guard !unsaid.isEmpty else { continue }

@@ -1,8 +1,17 @@
 extension ManifestDraft {
     mutating func etcdBlock() -> ManifestTree.Field? {
         guard !etcd.isEmpty else {
+            let stores = [
+                ("CONSUL_", "Consul"), ("ZOOKEEPER_", "ZooKeeper"), ("EXHIBITOR_", "ZooKeeper"),
+            ]
+            let variables = members.values.flatMap(\.container.environment.keys)
+            let other = stores.first { start, _ in variables.contains { $0.holds(start) } }
             note(
-                "no container of the project runs etcd. Matriarch needs the members' etcd in the same"
+                other.map {
+                    "this cluster keeps its state in \($1), and Matriarch needs etcd. Make a new cluster by"
+                        + " matriarch init, and bring the data there by pg_dump and matriarch backup load"
+                }
+                    ?? "no container of the project runs etcd. Matriarch needs the members' etcd in the same"
                     + " project: move it there first, then import again", at: [])
             return nil
         }

@@ -182,7 +182,8 @@ struct MemberStage: Stage {
                 former.isEmpty
                     ? .missing("the cluster does not exist yet")
                     : .broken("a cluster was here, and none of its data is left")
-            ], in: .creation, after: after + forgotten + records,
+            ] + situation.desired.cloning(of: member), in: .creation,
+            after: after + forgotten + records,
             guards: [.nothingBootstrapped, .etcdHealthy(besides: [])], done: .leads(member.name),
             hazards: former.isEmpty ? [] : [.dataLoss])
         draft.first = member.name

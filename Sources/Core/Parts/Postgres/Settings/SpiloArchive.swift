@@ -9,6 +9,25 @@ extension Desired {
             ObservedContainer.namesArchive(name) && !value.segments.isEmpty
         }.map(\.key).min()
     }
+
+    /// What the first member begins with, where Spilo is told to take other data.
+    func cloning(of member: PlacedMember) -> [Cause] {
+        let variables = postgres.environment(of: member.pin).filter { !$0.value.segments.isEmpty }
+        guard variables["CLONE_METHOD"] != nil else { return [] }
+        let told = variables.sorted { $0.key < $1.key }.compactMap { name, value -> String? in
+            guard name.hasPrefix("CLONE_"), value.segments.count == 1,
+                case .literal(let text) = value.segments[0],
+                ["_PREFIX", "_BUCKET", "_SCOPE", "_HOST", "_TARGET_TIME"].contains(
+                    where: name.hasSuffix)
+            else { return nil }
+            return "\(name)=\(text)"
+        }
+        return [
+            .topology(
+                (["it begins with other data, by Spilo's CLONE_METHOD"] + told).joined(
+                    separator: ", "))
+        ]
+    }
 }
 
 extension ObservedContainer {
