@@ -149,7 +149,7 @@ extension LabTests {
             let script = """
                 set -eu
                 cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
-                "$MATRIARCH" import node-1 --yes -o cluster.yaml 2> said || { cat said; exit 1; }
+                "$MATRIARCH" import root@\(host) --yes -o cluster.yaml 2> said || { cat said; exit 1; }
                 eval "$(grep '^ *export ' said)"
                 cat cluster.yaml
                 "$MATRIARCH" plan cluster.yaml --detailed-exitcode

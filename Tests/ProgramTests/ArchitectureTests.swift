@@ -48,6 +48,7 @@ struct ArchitectureTests {
             "Sources/matriarch/Commands/RestoreCommand.swift",
             "Sources/matriarch/Commands/RestoreCommand+Cluster.swift",
             "Sources/matriarch/Commands/RestoreCommand+Copies.swift",
+            "Sources/matriarch/Commands/RestoreCommand+Table.swift",
             "Sources/matriarch/Commands/VerifyCommand.swift",
         ]
         let files = try sources(of: "Sources")

@@ -54,7 +54,10 @@ struct EarlierFilesTests {
     func upgrade(release: String) throws {
         let manifest = ManifestDecoder.decode(
             Array(try text(release, "cluster.yaml").utf8), file: "cluster.yaml")
-        #expect(manifest.problems.map(\.description) == [])
+        // The first release's example had no mail server, and nobody was told.
+        let warnings = manifest.problems.map(\.description)
+        #expect(warnings.count == (release == "c4a6119" ? 1 : 0), "\(warnings)")
+        #expect(warnings.allSatisfy { $0.contains("warning: supabase.auth has no mail server") })
         let desired = try #require(manifest.clusters.first)
         // Staged servers show every secret so.
         let secrets = Secrets(desired.secrets.mapValues { _ in Secret("(sensitive)") })

@@ -24,7 +24,10 @@ extension Scenario {
         .task(MoveEtcdLead(member: "etcd-1")), .task(CloseEtcd(member: "etcd-1")),
         .task(ListEtcdAnew(member: "etcd-1", url: "https://10.0.0.1:2380")),
         .task(GiveCertificates(verb: .issue, node: "hil-1", authority: "ed361a12")),
-        .task(LoadFirewall(node: "hil-1")), .task(GiveRoles(changes: [])),
+        .task(LoadFirewall(node: "hil-1")),
+        .task(
+            GiveRoles(
+                changes: [RoleChange("web", .init(), seen: nil, mark: nil)].compactMap(\.self))),
         .task(GiveDatabase(name: "shop", isNew: true)), .task(DropDatabase(name: "shop")),
         .task(DropRole(name: "web", defaultsIn: [])), .task(LetGo(roles: ["web"], databases: [])),
         .task(SetUpServer(node: "hil-1", need: ServerSetup().needs[0], setup: ServerSetup())),

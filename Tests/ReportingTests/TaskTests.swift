@@ -52,7 +52,7 @@ struct TaskTests {
         let files = try FileManager.default.subpathsOfDirectory(atPath: folder)
         let found = try files.filter { $0.hasSuffix(".swift") }.flatMap { path in
             try String(contentsOfFile: "\(folder)/\(path)", encoding: .utf8)
-                .matches(of: #/struct (\w+): Action\.Task\b/#).map { String($0.1) }
+                .matches(of: #/struct (\w+): (?:Action\.|Catalog)Task\b/#).map { String($0.1) }
         }
         let known = Set(Scenario.everyAction.compactMap(\.task).map { "\(type(of: $0))" })
         #expect(found.count >= known.count)
@@ -92,6 +92,11 @@ struct TaskTests {
                 "let etcd take writes again on hil-1",
                 "write compose.yaml on hil-1", "recreate etcd-1 on hil-1",
                 "list etcd-1 at https://10.0.0.1:2380 on hil-1", "remove the firewall on hil-1",
+                "write state/catalog.json on hil-1", "role web: create on hil-1",
+                "write state/catalog.json on hil-1", "database shop: create on hil-1",
+                "write state/catalog.json on hil-1", "database shop: drop on hil-1",
+                "write state/catalog.json on hil-1", "role web: drop on hil-1",
+                "write state/catalog.json on hil-1", "role web: let go on hil-1",
                 "tools: install on hil-1",
                 "write state/maintenance.json on hil-1", "forget who led shop on hil-1",
                 "move the data of postgres-1 aside on hil-1",

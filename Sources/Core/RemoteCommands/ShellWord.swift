@@ -19,19 +19,22 @@ package enum ShellWord {
     }
 
     /// A line that has `sh` run the script, and means the same to every login shell. Between single quotes fish
-    /// reads backslashes, and csh exclamation marks and the end of a line. So printf puts these back.
+    /// reads backslashes, and csh exclamation marks and the end of a line. So these and the quote travel as control
+    /// characters that the script does not have: one packet has to carry it, and escapes would take more room.
     package static func line(running script: String) -> String {
-        var format: [UInt8] = []
-        for byte in script.utf8 {
-            if let escape = escapes[byte] { format += escape.utf8 } else { format.append(byte) }
-        }
+        let special = Array("\n!'\\".utf8)
+        var isUsed = [Bool](repeating: false, count: 256)
+        for byte in script.utf8 { isUsed[Int(byte)] = true }
+        let free = (Array<UInt8>(1...8) + (14...31)).filter { !isUsed[Int($0)] }.prefix(
+            special.count)
+        guard free.count == special.count else { return "sh -c \(quoted(script))" }
+        var table = Array(UInt8.min...UInt8.max)
+        for (byte, other) in zip(special, free) { table[Int(byte)] = other }
+        let text = String(decoding: script.utf8.map { table[Int($0)] }, as: UTF8.self)
+        let sets = [Array(free), special].map { $0.map { "\\" + String($0, radix: 8) }.joined() }
         return
-            #"sh -c 'exec sh -c "$(printf -- "$0")"' '\#(String(decoding: format, as: UTF8.self))'"#
+            #"sh -c 'exec sh -c "$(printf %s "$0" | tr "\#(sets[0])" "\#(sets[1])")"' '\#(text)'"#
     }
-
-    private static let escapes: [UInt8: String] = [
-        0x0A: #"\n"#, 0x21: #"\041"#, 0x25: "%%", 0x27: #"\047"#, 0x5C: #"\134"#,
-    ]
 }
 
 /// A text with a NUL byte, which cannot be an argument of a command.

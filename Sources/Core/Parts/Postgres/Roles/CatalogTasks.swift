@@ -218,7 +218,7 @@ struct LetGo: CatalogTask {
         let names = roles.map { "role \($0)" } + databases.map { "database \($0)" }
         return Words(
             .change, names.count == 1 ? names[0] : "\(names.count) roles and databases",
-            "leave alone from now on")
+            "let go")
     }
 
     func statements(_: Blueprint) -> String {
