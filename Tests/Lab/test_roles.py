@@ -66,6 +66,12 @@ class RoleTests(unittest.TestCase):
         self.server.sql("shop", "create table guest.second ()", user="guest")
         self.assertEqual(self.lacking(), [])
 
+    def test_tables_of_a_member_of_the_owner_can_be_read_at_once(self):
+        self.server.sql("shop", "create role guest login in role shop")
+        self.apply()
+        self.server.sql("shop", "create table first ()", user="guest")
+        self.assertEqual(self.server.sql("shop", "select count(*) from first", user="reports"), "0")
+
     def test_what_extensions_and_spilo_make_later_is_not_theirs(self):
         self.server.sql("shop", "create extension pg_buffercache", "create table metric_helpers.later ()",
                         "create table of_a_migration ()")

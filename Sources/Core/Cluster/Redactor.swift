@@ -17,7 +17,7 @@ package struct Redactor: Sendable {
     /// Whether one begins with these two bytes.
     private let starts: [Bool]
     /// Each four bytes that one has in it: what a cut left begins with some.
-    private let pieces: Set<UInt32>
+    private let pieces: Pieces
 
     package init(_ secrets: Secrets) {
         let values = secrets.values.values.map { $0.reveal() }
@@ -30,7 +30,7 @@ package struct Redactor: Sendable {
             starts[Int(form[0]) << 8 | Int(form[1])] = true
         }
         (formsByStart, self.starts) = (byStart, starts)
-        pieces = Set(forms.flatMap { form in form.indices.dropLast(3).map { form.piece(at: $0) } })
+        pieces = Pieces(of: forms)
     }
 
     /// As it is, in a web form, in base64, and of several lines each long one. Other ways to write it
@@ -117,7 +117,7 @@ package struct Redactor: Sendable {
             guard start + Self.shortestPart <= bytes.count,
                 bytes[position..<start].allSatisfy(\.isOfName)
             else { break }
-            guard pieces.contains(bytes.piece(at: start)) else { continue }
+            guard pieces.mayHave(bytes.piece(at: start)) else { continue }
             for form in forms {
                 for first in form.indices.dropLast(Self.shortestPart - 1)
                 where form[first] == bytes[start] && skipped + form.count - first > longest {
@@ -136,6 +136,36 @@ package struct Redactor: Sendable {
         var length = 0
         while length < most, form[first + length] == bytes[start + length] { length += 1 }
         return length
+    }
+}
+
+/// A bit for each, which others may share. A set took most of a plan's time where there were many secrets.
+private struct Pieces {
+    private var words: [UInt64]
+
+    init(of forms: [[UInt8]]) {
+        words = Array(repeating: 0, count: 1 + forms.reduce(0) { $0 + $1.count } / 2)
+        for form in forms {
+            var piece: UInt32 = 0
+            for (index, byte) in form.enumerated() {
+                piece = piece << 8 | UInt32(byte)
+                guard index >= 3 else { continue }
+                let bit = bit(of: piece)
+                words[bit >> 6] |= 1 << UInt64(bit & 63)
+            }
+        }
+    }
+
+    func mayHave(_ piece: UInt32) -> Bool {
+        let bit = bit(of: piece)
+        return words[bit >> 6] >> UInt64(bit & 63) & 1 == 1
+    }
+
+    private func bit(of piece: UInt32) -> Int {
+        Int(
+            (UInt64(piece) &* 0x9E37_79B9_7F4A_7C15).multipliedFullWidth(
+                by: UInt64(words.count * 64)
+            ).high)
     }
 }
 

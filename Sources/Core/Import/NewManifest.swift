@@ -3,6 +3,7 @@ package struct NewManifest: Sendable {
     package var text: String
     /// What is worth knowing of the servers before anything is made there.
     package var notes: [String] = []
+    package var lacksDocker = false
 
     /// Those of README, and of docs/pooler.md.
     static let images = (
@@ -23,6 +24,9 @@ package struct NewManifest: Sendable {
         let wrong = tree.settle().map(\.message)
         guard wrong.isEmpty else { throw NotEmpty(problems: wrong) }
         (text, notes) = (tree.text + draft.pooler(beside: tree.desired.haproxy), draft.notes)
+        lacksDocker = sight.observed.nodes.values.compactMap(\.value).contains {
+            $0.composeVersion == nil
+        }
     }
 
     /// Why no new cluster can be there: a sentence each.

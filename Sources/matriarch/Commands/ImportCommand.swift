@@ -145,9 +145,9 @@ struct NewManifestOptions: ParsableArguments {
         return nodes
     }
 
-    func tellNext() {
+    func tellNext(_ command: String = "plan") {
         let file = output == "-" ? "FILE" : output
-        Console.write("\nNext: matriarch plan \(file.safeForTerminal)\n", to: .errors)
+        Console.write("\nNext: matriarch \(command) \(file.safeForTerminal)\n", to: .errors)
     }
 }
 

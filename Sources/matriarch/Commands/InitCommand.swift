@@ -43,7 +43,7 @@ struct InitCommand: AsyncParsableCommand {
               export AUTHORITY_SECRET=$(openssl rand -hex 24)
 
             """, to: .errors)
-        options.tellNext()
+        options.tellNext(manifest.lacksDocker ? "prepare" : "plan")
     }
 
     private func logins() throws(Failure) -> [String] {

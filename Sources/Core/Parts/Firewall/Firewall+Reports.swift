@@ -15,7 +15,7 @@ extension Firewall {
                     "\(node) would not load its firewall rules after a reboot",
                     remedy: answer.hasServiceManager
                         ? again
-                        : "it has no systemd. Have it run this at its start: nft -f"
+                        : "without systemd, have \(node) run this at its start: nft -f"
                             + " \(concerns.situation.desired.project.directory)/\(Self.path)")
             }
         }

@@ -91,8 +91,8 @@ struct CertificateStage: Stage {
             last = [give(.issue, to: name, [.topology(fault.text(on: name))], after: last)]
         }
         draft.advise(
-            "the manifest has another authority than the servers. If you did not mean that, correct its"
-                + " secret. Otherwise applications that check the certificate have to trust it first:"
+            "the manifest has another authority than the servers. If you did not mean that, correct the"
+                + " secret that tls.authority is made from. Otherwise applications that check the certificate have to trust it first:"
                 + " matriarch authority --declared prints both")
     }
 

@@ -21,4 +21,4 @@ plan: |
 concerns: |
   exit 1
   critical firewall node-2: node-2 has no firewall rules loaded. To do: load them again: matriarch apply
-  warning firewall node-1: node-1 would not load its firewall rules after a reboot. To do: it has no systemd. Have it run this at its start: nft -f /opt/crm/firewall/rules.nft
+  warning firewall node-1: node-1 would not load its firewall rules after a reboot. To do: without systemd, have node-1 run this at its start: nft -f /opt/crm/firewall/rules.nft

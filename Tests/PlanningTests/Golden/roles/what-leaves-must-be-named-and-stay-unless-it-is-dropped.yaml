@@ -4,7 +4,7 @@ seen:
     roles: { web: { login: true, inherits: true, given: [], ties: { crm: objects } } }
     databases: { crm: { owner: postgres }, old: { owner: web, given: [] } }
 plan: |
-  [] -> #1 let-go, web: left the manifest, and stays with its password and rights, but no from or tls. To remove it, write web: drop; old: left the manifest, and stays with its rows. To remove it, write old: drop
+  [] -> #1 let-go, web: left the manifest, and stays with its password and rights. To remove it, write web: drop; old: left the manifest, and stays with its rows. To remove it, write old: drop
 ---
 manifest: { postgres: { roles: { web: drop } } }
 plan: |

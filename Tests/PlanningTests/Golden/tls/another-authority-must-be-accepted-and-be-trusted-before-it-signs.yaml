@@ -16,7 +16,7 @@ plan: |
   [9,10,11,12] -> #13 issue-certificates:node-2, the certificate of node-2 is of the former authority
   [13] -> #14 issue-certificates:node-3, the certificate of node-3 is of the former authority
   [14] -> #15 issue-certificates:node-1, the certificate of node-1 is of the former authority
-  note: the manifest has another authority than the servers. If you did not mean that, correct its secret. Otherwise applications that check the certificate have to trust it first: matriarch authority --declared prints both
+  note: the manifest has another authority than the servers. If you did not mean that, correct the secret that tls.authority is made from. Otherwise applications that check the certificate have to trust it first: matriarch authority --declared prints both
 ---
 seen: { node-3: no route to host }
 plan: |

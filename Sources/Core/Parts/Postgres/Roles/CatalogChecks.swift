@@ -33,7 +33,9 @@ extension Checks {
             if let role = catalog.roles[name], role.hasRules { origins(of: name, role, view) }
         }
         for (path, view) in named where view.text.map(dropped.contains) == true {
-            error(view.mark, "\(path) names \(view.text ?? ""), which is to be dropped")
+            error(
+                view.mark, "\(path) names \(view.text ?? ""), which is to be dropped",
+                hint: "name another role")
         }
         if RoleRules(desired).lines(plain: ["all"]).joined().utf8.count > 1 << 16 {
             error(

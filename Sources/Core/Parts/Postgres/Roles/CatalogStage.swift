@@ -1,10 +1,10 @@
 /// Declared roles and databases. They come right before the services that log in, and are dropped after these.
 struct CatalogStage: Stage {
     let draft: Draft
-    private var declared: Catalog { situation.desired.postgres.catalog }
+    var declared: Catalog { situation.desired.postgres.catalog }
 
     /// What there is to compare with; `nil`: nothing is declared.
-    private var seen: Reading<ObservedCatalog>? {
+    var seen: Reading<ObservedCatalog>? {
         guard situation.observed.needsCatalog(for: situation.desired) else { return nil }
         if situation.isFirstStart { return .known(ObservedCatalog()) }
         return situation.observed.catalog ?? .unreachable("the observation does not have them")
@@ -45,15 +45,18 @@ struct CatalogStage: Stage {
         guard let seen = reading.value else {
             draft.wait(
                 for: "each role and database",
-                "the leader did not tell of them (\(reading.reason ?? "")). Apply again once it answers")
+                "the leader did not tell of them (\(reading.reason ?? "")). Apply again once it answers"
+            )
             return []
         }
         refuseUnknownRoles(seen)
         var last = giveRoles(seen, after: after)
+        let changes = draft.steps.compactMap { $0.action.task as? GiveRoles }.flatMap(\.changes)
+        let joined = Set(changes.flatMap(\.joins))
         let groups = declared.groups
         for name in declared.sharedDatabases.union(declared.databases.keys).sorted() {
             let own = Catalog.Right.allCases.map { $0.group(of: name) }.filter(groups.contains)
-            let causes = causes(ofDatabase: name, sharedBy: own, seen)
+            let causes = causes(ofDatabase: name, sharedBy: own, seen, joined)
             guard !causes.isEmpty else { continue }
             let task = GiveDatabase(name: name, isNew: seen.databases[name] == nil)
             last += add("give-database:\(name)", task, causes, after: after + last)
@@ -100,9 +103,11 @@ struct CatalogStage: Stage {
                 + " ALTER ROLE \"\(name)\" INHERIT")
     }
 
-    private func causes(ofDatabase name: String, sharedBy groups: [String], _ seen: ObservedCatalog)
-        -> [Cause]
-    {
+    /// - Parameter joined: roles that get a new member by this plan.
+    private func causes(
+        ofDatabase name: String, sharedBy groups: [String], _ seen: ObservedCatalog,
+        _ joined: Set<String>
+    ) -> [Cause] {
         let wanted = declared.databases[name] ?? Catalog.Database()
         let found = seen.databases[name]
         var causes: [Cause] = found == nil ? [.missing("\(name) does not exist")] : []
@@ -124,11 +129,18 @@ struct CatalogStage: Stage {
         if !left.isEmpty {
             causes.append(.topology("left the manifest, and stay: extensions \(left.listed)"))
         }
-        if groups.contains(where: { seen.roles[$0] == nil })
-            || !groups.isEmpty
-                && (found?.lacking != 0 || wanted.owner ?? found?.owner != found?.owner)
+        guard !groups.isEmpty else { return causes }
+        // The owner and its members are those who make the next tables.
+        let owner = wanted.owner ?? found?.owner ?? ""
+        if groups.contains(where: { seen.roles[$0] == nil }) || owner != found?.owner
+            || joined.contains(owner)
         {
-            causes.append(.missing("the rights of its readers and writers do not fit its tables"))
+            causes.append(
+                .topology("those who read or write it get their rights, also on later tables"))
+        } else if found?.lacking != 0 {
+            causes.append(
+                .missing(
+                    "it has tables or schemas on which reads and writes do not hold as declared"))
         }
         return causes
     }
@@ -140,9 +152,10 @@ struct CatalogStage: Stage {
             let near = Suggestion.nearest(to: missing, in: available)
             draft.block(
                 "database \(name)", seen: "the image has no extension \(missing)",
-                expected: "one of pg_available_extensions",
-                remedy: (near.map { "Did you mean \($0)? Else take" } ?? "Take")
-                    + " an image that has it, or take it out of the manifest.")
+                expected: "one that the image has",
+                remedy: (near.map { "Did you mean \($0)? " } ?? "")
+                    + "Correct its name, or take an image that has it. To list them: matriarch psql -- -c 'TABLE pg_available_extensions'"
+            )
         }
     }
 
@@ -159,72 +172,15 @@ struct CatalogStage: Stage {
             draft.block(
                 "role \(name)", seen: "it is named as an owner or in memberOf, and does not exist",
                 expected: "a role that is there, or declared",
-                remedy: "Correct the name, or add it to postgres.roles.")
+                remedy: (Suggestion.nearest(to: name, in: declared.roles.keys.sorted()).map {
+                    "Did you mean \($0)? "
+                } ?? "")
+                    + "Correct the name, or add it to postgres.roles.")
         }
-    }
-
-    /// What left the manifest, and what it drops.
-    func takeAway() {
-        guard let seen = seen?.value else { return }
-        var last = draft.steps.map(\.id)
-        for name in declared.droppedDatabases.sorted() where seen.databases[name] != nil {
-            last += add(
-                "drop-database:\(name)", DropDatabase(name: name),
-                [.topology("the manifest drops it: all its rows are deleted")], after: last,
-                disruption: .dataLoss)
-        }
-        for name in declared.droppedRoles.sorted() {
-            guard let role = seen.roles[name], let defaults = canDrop(name, role, seen)
-            else { continue }
-            last += add(
-                "drop-role:\(name)", DropRole(name: name, defaultsIn: defaults),
-                [.topology("the manifest drops it: its sessions are ended")], after: last,
-                disruption: .dataLoss)
-        }
-        let roles = Set(seen.roles.filter { $0.value.given != nil }.keys)
-            .subtracting(declared.roles.keys).subtracting(declared.droppedRoles).sorted()
-        let databases = Set(seen.databases.filter { $0.value.given != nil }.keys)
-            .subtracting(declared.databases.keys).subtracting(declared.droppedDatabases).sorted()
-        var causes: [Cause] = []
-        for (names, what) in [
-            (roles, "its password and rights, but no from or tls"), (databases, "its rows"),
-        ]
-        where !names.isEmpty {
-            causes.append(
-                .topology(
-                    "\(names.abridged): left the manifest, and stays with \(what). To remove it,"
-                        + " write \(names[0]): drop"))
-        }
-        guard !causes.isEmpty else { return }
-        _ = add("let-go", LetGo(roles: roles, databases: databases), causes, after: last)
-    }
-
-    /// - Returns: the databases that have nothing of it but what its next tables would grant; `nil`: it can't go.
-    private func canDrop(
-        _ name: String, _ role: ObservedCatalog.Role, _ seen: ObservedCatalog
-    ) -> [String]? {
-        let ties = (role.ties ?? [:]).filter { !declared.droppedDatabases.contains($0.key) }
-        let owned = seen.databases.filter {
-            $0.value.owner == name && declared.databases[$0.key]?.owner == nil
-                && !declared.droppedDatabases.contains($0.key)
-        }
-        let found =
-            owned.keys.sorted().map { "owns the database \($0)" }
-            + ties.sorted { $0.key < $1.key }.filter { $0.value != .defaults }.map {
-                "\($0.value == .objects ? "owns objects" : "has rights") in"
-                    + " \($0.key.isEmpty ? "the cluster" : $0.key)"
-            }
-        guard !found.isEmpty else { return ties.keys.sorted() }
-        draft.block(
-            "role \(name)", seen: "it \(found.abridged)", expected: "that nothing belongs to it",
-            remedy:
-                "Hand that over in each of these databases, by matriarch psql: REASSIGN OWNED BY"
-                + " \"\(name)\" TO another role, then DROP OWNED BY \"\(name)\".")
-        return nil
     }
 
     /// S4: a member that nobody sees may lack the role's rules of access, and lead one day.
-    private func add(
+    func add(
         _ name: String, _ task: some CatalogTask, _ causes: [Cause], after: [StepID],
         told: String? = nil, disruption: Disruption = .none
     ) -> [StepID] {

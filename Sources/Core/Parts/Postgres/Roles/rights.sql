@@ -22,6 +22,7 @@ tables AS (
 -- Who is likely to make the next table.
 makers(oid) AS (
   SELECT datdba FROM pg_database WHERE datname = current_database() UNION SELECT 'postgres'::regrole
+  UNION SELECT member FROM pg_auth_members JOIN pg_database ON datdba = roleid WHERE datname = current_database()
   UNION SELECT relowner FROM tables UNION SELECT nspowner FROM schemas WHERE pg_get_userbyid(nspowner) !~ '^pg_'),
 -- Superusers also make what belongs to Spilo and Supabase, so their defaults are for the schemas that they use.
 places(maker, schema) AS (

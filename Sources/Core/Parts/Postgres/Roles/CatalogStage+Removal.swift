@@ -1,0 +1,91 @@
+extension CatalogStage {
+    /// What left the manifest, and what it drops.
+    func takeAway() {
+        guard let seen = seen?.value else { return }
+        refuseToOpen(seen)
+        let missing =
+            declared.droppedRoles.filter { seen.roles[$0] == nil }.map { "role \($0)" }
+            + declared.droppedDatabases.filter { seen.databases[$0] == nil }.map {
+                "database \($0)"
+            }
+        if !missing.isEmpty {
+            draft.advise(
+                "there is nothing to drop of \(missing.abridged): take the line out, or correct the name"
+            )
+        }
+        var last = draft.steps.map(\.id)
+        for name in declared.droppedDatabases.sorted() where seen.databases[name] != nil {
+            last += add(
+                "drop-database:\(name)", DropDatabase(name: name),
+                [.topology("the manifest drops it: all its rows are deleted")], after: last,
+                disruption: .dataLoss)
+        }
+        for name in declared.droppedRoles.sorted() {
+            guard let role = seen.roles[name], let defaults = canDrop(name, role, seen)
+            else { continue }
+            last += add(
+                "drop-role:\(name)", DropRole(name: name, defaultsIn: defaults),
+                [.topology("the manifest drops it: its sessions are ended")], after: last,
+                disruption: .dataLoss)
+        }
+        let roles = Set(seen.roles.filter { $0.value.given != nil }.keys)
+            .subtracting(declared.roles.keys).subtracting(declared.droppedRoles).sorted()
+        let databases = Set(seen.databases.filter { $0.value.given != nil }.keys)
+            .subtracting(declared.databases.keys).subtracting(declared.droppedDatabases).sorted()
+        var causes: [Cause] = []
+        for (names, what) in [
+            (roles, "its password and rights"), (databases, "its rows"),
+        ]
+        where !names.isEmpty {
+            causes.append(
+                .topology(
+                    "\(names.abridged): left the manifest, and stays with \(what). To remove it,"
+                        + " write \(names[0]): drop"))
+        }
+        guard !causes.isEmpty else { return }
+        _ = add("let-go", LetGo(roles: roles, databases: databases), causes, after: last)
+    }
+
+    /// - Returns: the databases that have nothing of it but what its next tables would grant; `nil`: it can't go.
+    private func canDrop(
+        _ name: String, _ role: ObservedCatalog.Role, _ seen: ObservedCatalog
+    ) -> [String]? {
+        let ties = (role.ties ?? [:]).filter { !declared.droppedDatabases.contains($0.key) }
+        let owned = seen.databases.filter {
+            $0.value.owner == name && declared.databases[$0.key]?.owner == nil
+                && !declared.droppedDatabases.contains($0.key)
+        }
+        let found =
+            owned.keys.sorted().map { "owns the database \($0)" }
+            + ties.sorted { $0.key < $1.key }.filter { $0.value != .defaults }.map {
+                "\($0.value == .objects ? "owns objects" : "has rights") in"
+                    + " \($0.key.isEmpty ? "the cluster" : $0.key)"
+            }
+        guard !found.isEmpty else { return ties.keys.sorted() }
+        draft.block(
+            "role \(name)", seen: "it \(found.abridged)", expected: "that nothing belongs to it",
+            remedy:
+                "Hand that over in each of these databases, by matriarch psql: REASSIGN OWNED BY"
+                + " \"\(name)\" TO another role, then DROP OWNED BY \"\(name)\".")
+        return nil
+    }
+
+    /// Whoever deletes a role's line wants it to have less access, not more.
+    private func refuseToOpen(_ seen: ObservedCatalog) {
+        let leader = situation.health.leader.flatMap(situation.container)
+        let settings = leader?.environment["SPILO_CONFIGURATION"]?.reveal()
+            .flatMap { JSONValue(spiloConfiguration: $0) }
+        let lines = (settings?["postgresql"]?["pg_hba"]?.array ?? []).compactMap(\.string)
+        let left = Set(RoleRules.roles(in: lines, of: situation.desired).keys)
+            .subtracting(declared.roles.keys).subtracting(declared.droppedRoles)
+        for name in left.sorted() where seen.roles[name]?.login == true {
+            draft.block(
+                "role \(name)",
+                seen: "it left the manifest, and could log in without its from and tls",
+                expected: "that it gets no more access by that",
+                remedy:
+                    "Write \(name): drop, or \(name): { login: false }. To lift its rules, write \(name): {} and apply."
+            )
+        }
+    }
+}
