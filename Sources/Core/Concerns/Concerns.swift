@@ -124,7 +124,7 @@ package final class Concerns: Stage {
     /// What a part says of itself. One without a container may have had nothing to ask there.
     private func answer(of address: ContainerAddress) {
         guard let part = situation.desired.components.declared(address.service),
-            part.question != nil, situation.node(address.node) != nil
+            part.question != nil, situation.node(address.node) != nil, !isSomebodysOwn(address)
         else { return }
         switch observed.components[address.service]?[address.node] {
         case nil where !(part is any Component): break
@@ -138,6 +138,15 @@ package final class Concerns: Stage {
                 remedy: "check whether \(address.node) reaches the members' ports")
         case let reading: tell(unseen: .container(address), reading?.reason)
         }
+    }
+
+    /// Made by hand, and still to be replaced. Its configuration has other names than ours, and may have no
+    /// statistics: what it answers tells nothing.
+    func isSomebodysOwn(_ address: ContainerAddress) -> Bool {
+        guard case .present(let container, let changes) = situation.standing(address) else {
+            return false
+        }
+        return container.managedBy == nil && !changes.isEmpty
     }
 
     /// For one that does not work.

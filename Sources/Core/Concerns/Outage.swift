@@ -156,7 +156,10 @@ extension Concerns {
 
     /// Whether clients get to a leader there; `nil`: it does not say.
     private func leads(_ way: any Component, on node: NodeName) -> Bool? {
-        observed.components[way.service]?[node]?.value.map { way.trouble($0, on: node) == nil }
+        guard !isSomebodysOwn(ContainerAddress(way.service, on: node)) else { return nil }
+        return observed.components[way.service]?[node]?.value.map {
+            way.trouble($0, on: node) == nil
+        }
     }
 
     private func lacksWayIn() -> Bool {
