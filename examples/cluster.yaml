@@ -79,6 +79,8 @@ secrets:
   backup-key: { file: secrets/backup-key }             # keep a copy elsewhere: see backups.encryption
 
 # Patroni's store of who leads. An odd number of members, each on a server of its own.
+# For an etcd that you keep yourself, write this key alone:
+#   endpoints: ["10.0.0.1:2379", "10.0.0.2:2379", "10.0.0.3:2379"]
 etcd:
   image: quay.io/coreos/etcd:v3.5.33
   members:
@@ -138,7 +140,8 @@ postgres:
       # changed while the member runs.
       service: patroni
 
-  # Optional. Where the published ports of members without a pin start on each node.
+  # Optional. Where the published ports of members without a pin start on each node. Members that run keep
+  # theirs: to move one, give it `ports` under `members`.
   ports: { postgres: 5433, patroni: 8008 }
 
   # Optional; false. true: everybody who reaches the servers can read Patroni's answers (who leads, how
@@ -148,13 +151,16 @@ postgres:
   # Optional. Which secrets are the passwords of Spilo's users postgres and standby.
   users: { superuser: superuser, replication: replication }
 
+  # Optional. As whom replicas log in. It can't be changed while members run.
+  replicationUser: standby
+
   # Optional. Values are text, numbers or booleans as written, { secret: NAME }, or text with
   # ${secret.NAME}, ${database.host}, ${database.port}, ${database.readPort} and ${database.name}
   # in it. In an address write ${secret.NAME.encoded}; $${ is a literal ${. Services may also have
   # ${database.poolerHost} and ${database.poolerPort}: see docs/pooler.md.
   # ALLOW_NOSSL says who may connect without TLS: see docs/ports.md.
   environment:
-    TZ: UTC
+    TZ: UTC                                 # of the container; Postgres has the parameter timezone
 
   # Optional. 1MiB and 1MB are both 1,048,576 bytes, as for docker and PostgreSQL.
   resources: { memory: 8GiB, cpus: 3.5, sharedMemory: 1GiB }
@@ -211,13 +217,21 @@ backups:
       endpoint: https://store.example:9000  # optional; Amazon's
       region: us-east-1                     # optional
       path: databases                       # optional; a folder of the bucket
+      authority: ca.pem                     # optional; who signed the store's certificate
+      lock: 14 days                         # optional; for so long nobody can delete what was sent
     accessKey: { secret: backup-access-key }
     secretKey: { secret: backup-secret-key }
+    serverRole: false                       # optional; true, in place of both keys: the servers' role in the cloud
   moreStores:                               # optional; each gets everything, too
-    - s3: { bucket: orders-copies, endpoint: "https://other.example", region: eu-1, path: databases }
+    - s3: { bucket: orders-copies, endpoint: "https://other.example", region: eu-1, path: databases,
+            authority: ca.pem, lock: 14 days }
       accessKey: { secret: backup-access-key }
       secretKey: { secret: backup-secret-key }
-  schedule: "0 1 * * *"                     # optional; whole copies, as cron writes it, in UTC
+      serverRole: false
+  schedule: "0 1 * * *"                     # optional; as cron writes it, in UTC
+  deltas: 6                                 # optional; so many have only what changed, between two whole ones
+  madeBy: replica                           # optional; leader
+  limits: { line: 50MiB, disk: 100MiB }     # optional; what a backup may send and read in a second
   keep: 14 days                             # optional; how far back one can go
   maxLoss: 1m                               # optional; how much may be lost with all servers
   encryption: { secret: backup-key }        # optional; without this secret no copy can be read again

@@ -43,6 +43,7 @@ struct SSHDialer {
             do {
                 try await SSHLogin(hop: hop, passphrase: passphrase)
                     .logIn(connection, by: deadline)
+                await connection.trust(HostKey(blob: blob).map { "\($0.type) \($0.fingerprint)" })
                 return connection
             } catch {
                 await connection.close()

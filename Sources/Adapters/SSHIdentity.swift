@@ -1,4 +1,4 @@
-import Core
+package import Core
 
 /// A private key file as far as it tells without its passphrase.
 struct SSHIdentity {
@@ -102,5 +102,17 @@ struct SSHIdentity {
             let end = lines.firstIndex(where: { $0.elementsEqual("-----END \(name)-----".utf8) })
         else { return nil }
         return Base64.decode(Array(lines[1..<end].joined()))
+    }
+}
+
+extension SSHUser {
+    /// Of key files that work here, and not with `ssh`.
+    package static func warnings(aboutKeysOf nodes: [Node]) -> [String] {
+        Set(nodes.flatMap(\.ssh.identities)).sorted().compactMap { path in
+            guard let text = try? LocalFiles.read(path), text.starts(with: "-----BEGIN ".utf8),
+                !text.dropLast().contains(UInt8(ascii: "\n"))
+            else { return nil }
+            return "the key in \(path) has no line breaks. Matriarch takes it, and ssh would not"
+        }
     }
 }

@@ -52,6 +52,10 @@ package actor SSHNodes: NodeShell {
         ) { () async throws(NoAnswer) in try await run(command.script, on: node) }
     }
 
+    package func hostKey(of node: NodeName) async -> String? {
+        try? await connection(to: node).trustedKey
+    }
+
     /// The socket is in a directory of ours alone, and stays until `shutdown()`.
     package func tunnel(
         to host: String, port: UInt16, on node: NodeName

@@ -1,4 +1,5 @@
 package import Core
+import FoundationEssentials
 import LibSSH2
 
 /// The values of a manifest's secrets, with what the user should know about their sources.
@@ -67,6 +68,13 @@ package struct SecretResolver: Sendable {
             do throws(SourceProblem) {
                 let value = try Self.value(of: found.get(), from: source)
                 values[name] = value
+                if case .environment(let variable) = source, value.reveal().hasPrefix("/"),
+                    FileManager.default.fileExists(atPath: value.reveal())
+                {
+                    warnings.append(
+                        "secret \(name): \(variable) has the path of a file, and that path counts as the"
+                            + " secret; in GitLab give it the type Variable")
+                }
                 if case .file(let path) = source, Self.isAssignment(value.reveal()) {
                     warnings.append(
                         "secret \(name): \(path) has a line NAME=value, and all of it counts as the"

@@ -38,6 +38,11 @@ package actor SSHConnection: PollLoopClient {
     /// The loop notices silence earlier; but it does not run while the process is stopped.
     static let silenceOfTheLost = Duration.seconds(45)
 
+    /// The server's host key, once somebody has found that it is the right one.
+    package private(set) var trustedKey: String?
+
+    package func trust(_ key: String?) { trustedKey = key }
+
     package init(limits: SSHLimits) { self.limits = limits }
 
     /// Whether new commands can be started: logged in, alive, and not blocked by an open that the

@@ -1,3 +1,4 @@
+import Adapters
 import ArgumentParser
 import Core
 
@@ -23,6 +24,10 @@ struct ManifestOptions: ParsableArguments {
         }
         guard files.errors.isEmpty else {
             throw Failure("the manifest has \(plural(files.errors.count, "error"))")
+        }
+        if followsLinks {
+            let nodes = files.entries.flatMap(\.desired.nodes)
+            Console.complain(SSHUser.warnings(aboutKeysOf: nodes).map { "warning: \($0)" })
         }
         guard let cluster else { return files.entries }
         let chosen = files.entries.filter { $0.desired.name.rawValue == cluster }

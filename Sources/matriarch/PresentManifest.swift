@@ -40,8 +40,10 @@ enum PresentManifest {
                 && !words.prefix { $0 != "--" }.contains(where: isManifest)
         case .success(let command):
             guard let first = manifest(of: command) else { return false }
-            return first != "-" && !first.contains("/") && !isManifest(first)
-                && !LocalFile.isFile(first) && !LocalFile.isSpecial(first)
+            // Its first word is a file in any case.
+            let isFile =
+                !(command is BackupCommand.Load) && (first.contains("/") || LocalFile.isFile(first))
+            return first != "-" && !isFile && !isManifest(first) && !LocalFile.isSpecial(first)
         }
     }
 

@@ -230,7 +230,7 @@ import Testing
     }
 
     /// Weeks later its next container could not stream.
-    @Test("a cluster whose members replicate by another user must not be taken over")
+    @Test("a cluster whose members replicate by different users must not be taken over")
     func otherUser() throws {
         var people = try People()
         people.change(container: "postgres-2") {
@@ -238,8 +238,7 @@ import Testing
         }
         #expect(
             try people.imported().problems == [
-                "postgres-2 on db-2 has PGUSER_STANDBY replicator. Matriarch knows Postgres' users"
-                    + " postgres and standby alone, and cannot keep this cluster yet"
+                "postgres-2 on db-2 has PGUSER_STANDBY replicator. \(IdentityStage.knownUsers)"
             ])
         let plan = try Planner.propose(
             desired: people.desired, secrets: people.secrets, observed: people.observed

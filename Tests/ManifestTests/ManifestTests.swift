@@ -51,7 +51,8 @@ struct ManifestTests {
                 #expect(!text.contains("DATABASE_SSH_KEY") && !text.contains("PGPASSWORD"))
             }
             let plan = try #require(jobs?["plan"]).canonicalText
-            #expect(plan.contains("matriarch plan cluster.yaml --diff --detailed-exitcode"))
+            #expect(plan.contains("DATABASE_PLAN_KEY"))
+            #expect(!plan.contains("DATABASE_SSH_KEY") && !plan.contains("PGPASSWORD"))
             #expect(!plan.contains("pull_request") && !plan.contains("merge_request"))
             let apply = try #require(jobs?["apply"])
             #expect(apply["environment"] == .string("database"))
@@ -70,7 +71,7 @@ struct ManifestTests {
     func actions() throws {
         let text = String(decoding: try Files.read("examples/ci/github-actions.yml"), as: UTF8.self)
         let uses = text.split(separator: "\n").filter { $0.contains("uses:") }
-        #expect(uses.count == 6)
+        #expect(uses.count == 5)
         for line in uses {
             let words = line.split(separator: " ")
             let commit = line.split(separator: "@").last?.prefix { $0.isHexDigit } ?? ""

@@ -198,7 +198,7 @@ struct BackupTests {
             try Look(try converged().desired, nil, try converged().observed, options: PlanOptions())
         )
         #expect(!ClusterStatus.metrics([without]).contains("\nmatriarch_backup_age_seconds{"))
-        #expect(!without.text(.plain).contains("backups"))
+        #expect(without.text(.plain).contains("backups     none in the manifest"))
     }
 
     // MARK: - Lies

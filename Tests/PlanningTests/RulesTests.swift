@@ -56,7 +56,7 @@ import Testing
         #expect(
             scene.progress(.memberHealthy("postgres-2", maxLag: lag))
                 == .failing(
-                    "postgres-2 is start failed: read the log of postgres-2 on node-2: cd /opt/crm"
+                    "postgres-2 failed to start: read the log of postgres-2 on node-2: cd /opt/crm"
                         + " && docker compose logs postgres-2", patience: .seconds(60)))
     }
 

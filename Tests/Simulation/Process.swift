@@ -89,7 +89,7 @@ struct Process: Sendable {
     private func work() async -> End {
         let parser = RememberingParser(world)
         let memory = LastLook()
-        let session = PlanningSession(
+        var session = PlanningSession(
             desired, Shape.secrets, for: goal,
             options: PlanOptions(accepting: accepted.intersection([.dataLoss])),
             time: time,
@@ -98,6 +98,8 @@ struct Process: Sendable {
                 StillReadings(observer(of: $0.desired, placed: $0.members, parser), controller)
             },
             observe: { _ in await look(by: observer(of: desired, parser), memory) })
+        // Its images have names alone.
+        session.asksRegistries = false
         let (interrupts, interrupt) = AsyncStream.makeStream(of: Void.self)
         let order = ApplyRequest(
             isUnattended ? .unattended : .answered, accepted: accepted, patience: .seconds(20),

@@ -29,6 +29,10 @@ package struct Observed: Equatable, Sendable, Codable {
     package var applies: [NodeName: String]?
     /// Asked for `prepare` alone; in no saved observation.
     package var setup: [NodeName: Reading<ServerSetup.Answer>]?
+    /// The key that each server showed; in no saved observation.
+    package var hostKeys: [NodeName: String]?
+    /// What registries tell each server of the images that it lacks; in no saved observation.
+    package var digests: [NodeName: [ImageReference: Reading<String>]]?
     /// Of the digests in a saved observation.
     package var key: String?
 
@@ -131,4 +135,6 @@ package struct ObservedFile: Equatable, Sendable, Codable {
 /// An image that the node has.
 package struct ObservedImage: Equatable, Sendable, Codable {
     package var id: String
+    /// By which its registry knows it; `nil`: it came from none.
+    package var digest: String?
 }

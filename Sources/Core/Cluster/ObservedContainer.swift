@@ -73,6 +73,8 @@ package struct ObservedContainer: Equatable, Sendable, Codable {
     package var tried: [String: ObservedText]?
     /// What compose was told besides, for an import; in no saved observation.
     package var extras: ContainerExtras?
+    /// Those of its variables that a person's own program set before Spilo started; `nil`: nobody asked.
+    package var setByEntrypoint: [String]?
     /// What compose calls it; `nil`: `service`.
     package var serviceInCompose: ServiceName?
 }

@@ -29,7 +29,7 @@ package struct Concern: Hashable, Sendable {
         case undeclared
         /// PostgreSQL mends this version no more.
         case version
-        /// The leader serves, and did not say how its Postgres is inside.
+        /// It runs, and did not say how it is inside: the leader's Postgres, or a person's own HAProxy.
         case unasked
         /// It could not be looked at.
         case unseen

@@ -124,8 +124,13 @@ package final class Concerns: Stage {
     /// What a part says of itself. One without a container may have had nothing to ask there.
     private func answer(of address: ContainerAddress) {
         guard let part = situation.desired.components.declared(address.service),
-            part.question != nil, situation.node(address.node) != nil, !isSomebodysOwn(address)
+            part.question != nil, situation.node(address.node) != nil
         else { return }
+        guard !isSomebodysOwn(address) else {
+            return tell(
+                .unasked, .warning, of: .container(address),
+                "\(address) was made by hand, so Matriarch cannot tell whether it works")
+        }
         switch observed.components[address.service]?[address.node] {
         case nil where !(part is any Component): break
         case .known(let answer):
@@ -277,5 +282,12 @@ extension Observed {
             seconds = min(seconds, max(0, here.distance(since: there)))
         }
         return (first.key, last.key, seconds)
+    }
+}
+
+extension Look {
+    /// As `Concerns` has found.
+    func isSomebodysOwn(_ address: ContainerAddress) -> Bool {
+        plan.concerns.contains { $0.kind == .unasked && $0.object == .container(address) }
     }
 }

@@ -37,6 +37,15 @@ extension Concerns {
         let election =
             "wait half a minute, as Patroni elects a leader by itself. If nobody leads then:"
             + " matriarch recover --dry-run"
+        let etcd = situation.desired.etcd.members
+        if etcd.count(where: { observed.container($0.address)?.state.isStopped == true }) * 2
+            >= max(etcd.count, 1)
+        {
+            tellOutage(
+                "etcd is stopped, and nobody can lead without it",
+                remedy: "start it: matriarch start")
+            return
+        }
         guard !situation.unknownNodes.isEmpty else {
             // What does not run has a step.
             let isUp = situation.topology.members.allSatisfy {

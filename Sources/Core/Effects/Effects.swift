@@ -3,6 +3,12 @@ package protocol NodeReader: Sendable {
     /// - Throws: `.unreachable` when nothing was started, `.unknownOutcome` when it was and the
     ///   answer was lost. A non-zero exit status is an answer, not an error.
     func ask(_ query: Query, on node: NodeName) async throws(NoAnswer) -> CommandResult
+    /// The key that the node showed at the last login, by its type and fingerprint.
+    func hostKey(of node: NodeName) async -> String?
+}
+
+extension NodeReader {
+    package func hostKey(of _: NodeName) async -> String? { nil }
 }
 
 /// Changes a node.

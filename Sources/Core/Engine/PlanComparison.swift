@@ -26,7 +26,13 @@ package enum PlanComparison {
         }
         let nodes = Set(reviewed.nodes.keys).union(current.nodes.keys).sorted()
         var found = nodes.flatMap { node in
-            changes(reviewed.nodes[node] ?? [:], current.nodes[node] ?? [:]) {
+            let (old, new) = (reviewed.nodes[node] ?? [:], current.nodes[node] ?? [:])
+            // A pin counts where the review has it. One that is gone since went with its step or its server.
+            func counts(_ field: (key: String, value: JSONValue)) -> Bool {
+                field.key != "host_key" && !field.key.hasPrefix("images.")
+                    || old[field.key]?.string != nil && new[field.key] != nil
+            }
+            return changes(old.filter(counts), new.filter(counts)) {
                 .otherServer(node: node, field: $0, reviewed: $1, current: $2)
             }
         }
@@ -85,6 +91,11 @@ extension PlanComparison.Difference {
             "the reviewed plan is for \(reviewed), this one for \(current)".safeForTerminal
         case .otherLeader(let reviewed, let current):
             "\(current) leads now; \(reviewed) led when this was reviewed".safeForTerminal
+        case .otherServer(let node, let field, let reviewed, let current)
+        where field.hasPrefix("images."):
+            ("node \(node): the image \(field.dropFirst("images.".count)) was \(reviewed), and "
+                + (current == "null" ? "its registry does not tell now" : "is \(current) now"))
+                .safeForTerminal
         case .otherServer(let node, let field, let reviewed, let current):
             "node \(node): \(field): reviewed \(reviewed), now \(current)".safeForTerminal
         case .gone(let step): "\(step): was reviewed, and is no longer planned".safeForTerminal

@@ -10,6 +10,8 @@ package struct PlanningSession: Sendable {
     let readings: @Sendable (Topology) -> any ReadingSource
     private let key: ContentKey?
     private let settling = Settling()
+    /// For the digests of the images that a plan pulls.
+    package var asksRegistries = true
 
     /// - Parameters:
     ///   - secrets: `nil` plans without them.
@@ -57,9 +59,15 @@ package struct PlanningSession: Sendable {
         var questions = first.questionsToPostgres(withCosts: withCosts)
         if observed.activity == nil { questions.insert(.vitals) }
         if withExtensions { questions.formUnion([.activity, .extensions]) }
+        // A manifest that nobody has reviewed sends no server to a registry.
+        for case .pull(let image, let node) in first.plan.steps.map(\.action)
+        where asksRegistries && secrets != nil && image.digest == nil {
+            questions.insert(.digest(image, on: node))
+        }
         guard !questions.isEmpty else { return first }
         var closer = observed
-        closer.activity = await readings(first.topology).refresh(observed, questions).activity
+        let told = await readings(first.topology).refresh(observed, questions)
+        (closer.activity, closer.digests) = (told.activity, told.digests)
         return try look(at: closer)
     }
 

@@ -49,8 +49,8 @@ package enum Refusal: Error, Sendable {
         case .differs(let differences, let name):
             ["\(cluster): refused, as the plan differs from \(name):"]
                 + differences.map { "  \($0.line)" } + [
-                    "run plan again, review the new plan, and"
-                        + " apply it"
+                    (differences.onlyLeaveOut ? "another apply may have done these; " : "")
+                        + "run plan again, review the new plan, and apply it"
                 ]
         case .lock(let refusal): ["\(cluster): \(refusal.text)"]
         case .serversCame:

@@ -45,7 +45,9 @@ extension Look {
             let places = elsewhere.map { "\($0.service)@\($0.node)" }.joined(separator: ", ")
             throw UnknownName(text: "\(parts[1]) has no \(parts[0]); there is \(places)")
         }
-        let names = Set(containers.keys.map(\.service.rawValue)).sorted() + ["postgres", "etcd"]
+        let names =
+            Set(containers.keys.map(\.service.rawValue)).subtracting(["postgres", "etcd"]).sorted()
+            + ["postgres", "etcd"]
         let near = Suggestion.nearest(to: parts[0], in: names)
         throw UnknownName(
             text: "\(topology.desired.name) has no \(word)"
@@ -177,7 +179,7 @@ extension Desired {
 
     /// What `restart` and others take, and the names of all of a kind.
     package var containerNames: [String] {
-        let others = containers(of: []).map(\.address.service.rawValue)
+        let others = containers(of: []).map(\.address.service.rawValue).filter { $0 != "etcd" }
         return ["postgres", "etcd"] + memberNames.map(\.rawValue)
             + others.enumerated().filter { others.firstIndex(of: $1) == $0 }.map(\.element)
     }

@@ -22,7 +22,12 @@ extension Facts {
         case .files(let verb, let paths, let node):
             [.command(try files(verb, paths, on: node), on: node)]
         case .pull(let image, let node):
-            [.command(try .pullImage(image, limit: Action.pullLimit), on: node)]
+            [
+                .command(
+                    try .pullImage(
+                        image, digest: observed.digests?[node]?[image]?.value,
+                        limit: Action.pullLimit), on: node)
+            ]
         case .container(let verb, let address, let role):
             switch (verb, role) {
             case (.reload, .postgres): try reloadSettings(of: address)

@@ -74,6 +74,15 @@ extension ClusterSearch {
         }.map(\.member)
     }
 
+    /// Where the members look for an etcd that is not in the project.
+    func etcdOfOthers(_ observed: Observed) -> [Endpoint] {
+        let all = known.nodes.flatMap { node in
+            (observed.nodes[node.name]?.value?.containers ?? []).filter { $0.scope != nil }
+                .flatMap { $0.etcdEndpoints(on: node) ?? [] }
+        }
+        return Set(all).filter { TextRule.endpoint.isMet(by: $0.authority) }.sorted()
+    }
+
     func answers(of members: [EtcdMember], _ observed: Observed) -> [ObservedEtcd] {
         members.compactMap { observed.etcd[$0.name]?.value }
     }
@@ -89,7 +98,16 @@ extension ClusterSearch {
     func network(of containers: [ObservedContainer]) -> String? {
         let members = containers.filter { $0.scope != nil || known.isEtcd($0) || $0.image.isOfEtcd }
         let usual = Project(name: known.project.name, directory: known.project.directory)
-        let network = members.commonNetwork(of: usual)
+        // An etcd of another project that they know by a name of docker's is in another network.
+        let isBeside = known.etcd.endpoints.contains {
+            !$0.host.isAddressLiteral && !$0.host.holds(".")
+        }
+        let others = members.map { member in
+            var member = member
+            member.networks?.removeAll { isBeside && $0 == usual.network }
+            return member
+        }
+        let network = others.commonNetwork(of: usual)
         return network == usual.network ? nil : network
     }
 }

@@ -79,7 +79,7 @@ package struct ClusterSearch: Equatable, Sendable {
     /// Only Patroni and etcd know all of their members: without a word from them, servers would be missing.
     private func refuseSilence(of observed: Observed) throws(ImportProblem) {
         let patroni = observed.views.values.map { $0.map { _ in true } }
-        let etcd = observed.etcd.values.map { $0.map { _ in true } }
+        let etcd = known.etcd.isOfOthers ? [] : observed.etcd.values.map { $0.map { _ in true } }
         for (name, answers) in [("Patroni", patroni), ("etcd", etcd)]
         where !answers.contains(where: { $0.value != nil }) && (name == "Patroni" || !etcd.isEmpty)
         {
@@ -213,9 +213,10 @@ package struct ClusterSearch: Equatable, Sendable {
                     + " (\(scopes.sorted().joined(separator: ", "))). Matriarch needs a project for"
                     + " each")
         }
-        known.project.givenNetwork = network(of: all)
         known.name = ClusterName(scope)
         known.etcd.members = etcdOfPatroni(among: etcd, all).sorted { $0.name < $1.name }
+        known.etcd.endpoints = known.etcd.members.isEmpty ? etcdOfOthers(observed) : []
+        known.project.givenNetwork = network(of: all)
         known.postgres.members = members.sorted { $0.name < $1.name }
         known.postgres.replicas = max(0, members.count - 1)
     }
@@ -263,17 +264,10 @@ package struct ClusterSearch: Equatable, Sendable {
             member in member.host.map { Place(name: member.name.rawValue, host: $0) }
         }
         let etcd = answers(of: known.etcd.members, observed).flatMap(\.members).flatMap { peer in
-            peer.peerURLs.compactMap(Self.host).map { Place(name: peer.name, host: $0) }
+            peer.peerURLs.compactMap { Endpoint(written: $0) }
+                .map { Place(name: peer.name, host: $0.host) }
         }
         return Set(patroni + etcd).sorted { ($0.host, $0.name) < ($1.host, $1.name) }
-    }
-
-    /// Of `http://10.0.0.1:2380` and `http://[fd00::1]:2380`.
-    private static func host(_ url: String) -> String? {
-        guard let start = url.firstRange(of: "://")?.upperBound else { return nil }
-        let authority = url[start...].prefix { $0 != "/" }
-        guard let colon = authority.lastIndex(of: ":") else { return String(authority) }
-        return authority[..<colon].filter { $0 != "[" && $0 != "]" }
     }
 
     func others(in observed: Observed) -> [Other] {

@@ -119,10 +119,16 @@ extension FoundSecrets.Place {
         let id = container.id.prefix(12)
         // Other images may have no program that prints it.
         let isMember = container.image.isOfPostgres && container.state == .running
+        let started = OwnEntrypoint.reading.replacing("$", with: "\\$")
         let print =
-            isMember
-            ? "\(way) \(docker) exec \(id) printenv \(variable)"
-            : "\(way) \"\(docker) inspect -f '\(template)' \(id)\""
+            if container.setByEntrypoint?.contains(variable) == true {
+                "\(way) \"\(docker) exec \(id) sh -c '\(started)'\" | tr '\\0' '\\n'"
+                    + " | sed -n 's/^\(variable)=//p'"
+            } else if isMember {
+                "\(way) \(docker) exec \(id) printenv \(variable)"
+            } else {
+                "\(way) \"\(docker) inspect -f '\(template)' \(id)\""
+            }
         return switch form {
         case .whole, .amid: print
         case .address: "\(print) | \(password)"

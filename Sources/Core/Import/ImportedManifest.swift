@@ -24,7 +24,7 @@ package struct ImportedManifest: Sendable {
         var tree = draft.tree()
         let wrong = tree.settle().map(\.message)
         let desired = tree.desired
-        problems = wrong + draft.otherUsers() + draft.falseMembers(in: desired)
+        problems = wrong + draft.unkept(in: desired) + draft.falseMembers(in: desired)
         let needed = desired.neededSecrets
         draft.secrets.keep { needed[$0] != nil }
         exports = draft.secrets.exports
@@ -155,9 +155,16 @@ package struct ManifestDraft {
     }
 
     /// A new container could not follow the others, or they not it.
-    fileprivate func otherUsers() -> [String] {
-        members.values.sorted { $0.address < $1.address }.compactMap { place in
-            place.container.otherUser.map {
+    fileprivate func unkept(in desired: Desired) -> [String] {
+        (members.values.map(\.self) + etcd.values).sorted { $0.address < $1.address }.compactMap {
+            place in
+            if known.isSingleNode, place.container.isOnServersNetwork {
+                return "\(place.address) uses the server's own network, and on a single server"
+                    + " members need one of docker's. Recreate each by hand without network_mode"
+                    + " and with its ports published, the leader last. Then import again"
+            }
+            guard place.container.scope != nil else { return nil }
+            return place.container.otherUser(than: desired.postgres).map {
                 "\(place.address) has \($0). \(IdentityStage.knownUsers)"
             }
         }
@@ -237,14 +244,13 @@ package struct ManifestDraft {
                     + " ones are called \(known.project.name)-SERVICE-1, so change scripts that use the old"
                     + " names", at: ["project"])
         }
-        for place in places
-        where place.container.hasOwnEntrypoint == true && place.container.managedBy == nil
-            && members[MemberName(place.address.service.rawValue)] != nil
-        {
+        let shared = places.filter(\.container.isOnServersNetwork).map(\.address.service.rawValue)
+        if !shared.isEmpty, !known.isSingleNode {
             note(
-                "\(place.address) starts by an entrypoint of its own, and a new container will not. Put what"
-                    + " that sets into the manifest before you apply. If it reads passwords from files, give"
-                    + " the secrets these values", at: keys(of: place))
+                "\(shared.joined(separator: ", ")) use their servers' own network. New containers"
+                    + " publish the same ports from a network of docker's. Postgres then sees an address"
+                    + " of that network for clients on its own server, and not 127.0.0.1",
+                at: ["postgres"])
         }
         for place in places {
             let unsaid = unsaid(of: place).filter { !$0.hasPrefix(Self.ownName) }
@@ -272,7 +278,13 @@ package struct ManifestDraft {
         let networks = (place.container.networks ?? []).filter {
             $0 != known.project.network && $0 != "host"
         }
+        let isMember = members[MemberName(place.address.service.rawValue)] != nil
+        let taken = place.container.setByEntrypoint.map {
+            $0.isEmpty ? "" : " (the manifest has what it sets: \($0.joined(separator: ", ")))"
+        }
+        let entrypoint = "an entrypoint of its own" + (taken ?? " (nobody could read what it sets)")
         return (place.container.extras?.unsaid ?? [])
+            + (isMember && place.container.command != nil ? [entrypoint] : [])
             + (networks.isEmpty ? [] : ["networks: [\(networks.joined(separator: ", "))]"])
     }
 

@@ -11,22 +11,32 @@ package struct NewManifest: Sendable {
         haproxy: "haproxy:3.0", pooler: "edoburu/pgbouncer:v1.26.1-p0"
     )
 
+    /// For the digests of these, to the first server that has docker.
+    package static func questions(_ sight: ClusterSearch.Sight) -> [String: Question<String>] {
+        let nodes = sight.observed.nodes.filter { $0.value.value?.dockerVersion != nil }
+        guard let node = nodes.keys.min() else { return [:] }
+        return [images.etcd, images.postgres, images.haproxy].reduce(into: [:]) {
+            $0[$1] = ImageReference($1).digest(on: node)
+        }
+    }
+
     /// - Parameters:
+    ///   - digests: what came of the `questions`.
     ///   - known: the servers under the names that they have in `sight`.
     ///   - sight: a look that found no compose project.
     package init(
-        _ name: String, on known: Desired, _ sight: ClusterSearch.Sight
+        _ name: String, on known: Desired, _ sight: ClusterSearch.Sight,
+        digests: [String: String] = [:]
     ) throws(NotEmpty) {
         var draft = NewDraft(name, on: known, sight)
+        draft.digests = digests
         draft.look()
         guard draft.problems.isEmpty else { throw NotEmpty(problems: draft.problems) }
         var tree = draft.tree()
         let wrong = tree.settle().map(\.message)
         guard wrong.isEmpty else { throw NotEmpty(problems: wrong) }
         (text, notes) = (tree.text + draft.pooler(beside: tree.desired.haproxy), draft.notes)
-        lacksDocker = sight.observed.nodes.values.compactMap(\.value).contains {
-            $0.composeVersion == nil
-        }
+        lacksDocker = draft.lacksDocker
     }
 
     /// Why no new cluster can be there: a sentence each.
@@ -41,6 +51,8 @@ private struct NewDraft {
     let sight: ClusterSearch.Sight
     var problems: [String] = []
     var notes: [String] = []
+    var digests: [String: String] = [:]
+    var lacksDocker = false
     private var taken: Set<UInt16> = []
     private var addresses: [NodeName: String] = [:]
 
@@ -64,6 +76,15 @@ private struct NewDraft {
             }
         }
         findAddresses()
+        if !digests.isEmpty {
+            notes.append(
+                "images are pinned by their digests. To update one, write its new tag, and the new"
+                    + " digest or none")
+        }
+        if nodes.count > 3 {
+            let idle = nodes.dropFirst(3).map(\.address).joined(separator: ", ")
+            notes.append("nothing runs on \(idle) until you raise postgres.replicas")
+        }
         if !hasTLS {
             notes.append(
                 "the manifest has no tls, which needs root. To have it, run init with --sudo")
@@ -79,6 +100,7 @@ private struct NewDraft {
         taken.formUnion(neighbours.flatMap(\.ports).map(\.host))
         if seen.dockerVersion == nil || seen.composeVersion == nil {
             let lack = seen.dockerVersion == nil ? "docker" : "docker compose"
+            lacksDocker = true
             notes.append("\(node.address) has no \(lack). To install it: matriarch prepare")
         }
         let patroni = neighbours.filter(\.isPatroni).map(\.name)
@@ -136,6 +158,10 @@ private struct NewDraft {
             })
     }
 
+    private func image(_ name: String) -> ManifestTree.Field {
+        .init("image", name + (digests[name].map { "@\($0)" } ?? ""))
+    }
+
     /// As a comment: not every application can go through it.
     func pooler(beside proxy: HAProxy?) -> String {
         guard let proxy, nodes.count > 1 else { return "" }
@@ -168,7 +194,7 @@ private struct NewDraft {
                     .compactMap(\.self))
         }
         var postgres: [ManifestTree.Field] = [
-            .init("image", NewManifest.images.postgres),
+            image(NewManifest.images.postgres),
             .init("database", TextRule.databaseName.isMet(by: name) ? name : "app"),
             .init("replicas", min(names.count, 3) - 1),
         ]
@@ -187,12 +213,12 @@ private struct NewDraft {
                     ]
                         + (hasTLS
                             ? [.init("authority", line: [.init("env", "AUTHORITY_SECRET")])] : [])),
-                .init("etcd", [.init("image", NewManifest.images.etcd), .init("members", etcd)]),
+                .init("etcd", [image(NewManifest.images.etcd), .init("members", etcd)]),
                 .init("postgres", postgres),
                 .init(
                     "haproxy",
                     [
-                        .init("image", NewManifest.images.haproxy),
+                        image(NewManifest.images.haproxy),
                         .init(key: "nodes", value: .words(proxies)),
                         ports([("write", 5000), ("read", 5001), ("stats", 7000)]),
                     ].compactMap(\.self)),

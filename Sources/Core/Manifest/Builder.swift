@@ -67,7 +67,8 @@ struct Builder {
         }
         return Etcd(
             image: view.image, members: members, dataPath: view["dataPath"].text,
-            environment: view.environment, resources: view.resources)
+            environment: view.environment, resources: view.resources,
+            endpoints: view["endpoints"].texts.compactMap { Endpoint(written: $0) })
     }
 
     private func components() -> Components {

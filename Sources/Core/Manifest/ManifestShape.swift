@@ -76,17 +76,21 @@ enum ManifestShape {
         ], exactlyOne: ["env", "file", "command"],
         insteadOfText: "a secret's value does not belong here; write { env: NAME } and export NAME")
 
-    static let etcd = ObjectShape(keys: [
-        Key("image", .image, isRequired: true, "The image of every member."),
-        Key(
-            "members", .map(keys: .name, values: .object(etcdMember), atLeast: 1),
-            isRequired: true, "The members, by name."),
-        Key(
-            "dataPath", .text(.disk),
-            "A folder on a disk that every node has. New members keep their data there."),
-        Key("environment", environment, "Further variables of every member."),
-        Key("resources", resources, "Limits of every member."),
-    ])
+    static let etcd = ObjectShape(
+        keys: [
+            Key("image", .image, "The image of every member."),
+            Key(
+                "members", .map(keys: .name, values: .object(etcdMember), atLeast: 1),
+                "The members, by name."),
+            Key(
+                "endpoints", .list(of: .text(.endpoint), atLeast: 1),
+                "In place of all other keys: where an etcd answers that you keep yourself."),
+            Key(
+                "dataPath", .text(.disk),
+                "A folder on a disk that every node has. New members keep their data there."),
+            Key("environment", environment, "Further variables of every member."),
+            Key("resources", resources, "Limits of every member."),
+        ], exactlyOne: ["members", "endpoints"])
 
     static let etcdMember = ObjectShape(keys: [
         Key("node", .name, isRequired: true, "The node that it runs on."),

@@ -110,6 +110,8 @@ package struct LogLine: Hashable, Sendable {
     package var isError: Bool {
         // HAProxy's warning at each reload, by the process that ends.
         if text.holds(" stopped (cumulated conns: ") { return false }
+        // How HAProxy learns who does not lead.
+        if text.holds(" is DOWN, reason: Layer7 wrong status, code: 503") { return false }
         // `last_failed_attempt_at` is a name, in which Spilo's pg_auth_mon counts logins.
         let words = text.lowercased().split { !$0.isLetter && $0 != "_" }
         return words.contains { Self.alarms.contains($0) }

@@ -26,11 +26,26 @@ extension Observer {
                     complete.insert(.node(member.node))
                 }
             case .configuration, .history, .terms, .applies, .node, .activity, .vitals,
-                .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup:
+                .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup, .digest:
                 break
             }
         }
         return complete
+    }
+
+    /// Each server for itself (S14); `nil`: none was to be asked.
+    func askRegistries(
+        _ needs: Set<ReadingNeed>
+    ) async -> [NodeName: [ImageReference: Reading<String>]]? {
+        var questions: [ReadingNeed: Question<String>] = [:]
+        for case .digest(let image, let node) in needs {
+            questions[.digest(image, on: node)] = image.digest(on: node)
+        }
+        guard !questions.isEmpty else { return nil }
+        return await nodes.ask(questions).reduce(into: [:]) { digests, answer in
+            guard case .digest(let image, let node) = answer.key else { return }
+            digests[node, default: [:]][image] = answer.value
+        }
     }
 
     private func isFound<Answer>(

@@ -26,7 +26,8 @@ extension Observer {
 
     /// A declared member of etcd speaks from its own server.
     func etcdMembers(on node: NodeName, _ shown: ObservedNode) -> [ObservedContainer] {
-        shown.containers.filter { container in
+        guard !desired.etcd.isOfOthers else { return [] }
+        return shown.containers.filter { container in
             let home = desired.etcd.members.first { $0.name.service == container.service }?.node
             return desired.isEtcd(container) && (home == nil || home == node)
         }
@@ -69,16 +70,11 @@ extension Observer {
     }
 
     /// Of `http://172.30.0.11:8008/patroni` and `http://[fd00::1]:8008/patroni`.
-    private static func authority(of url: String) -> (host: String, port: UInt16)? {
-        guard url.utf8.count <= 300, let scheme = url.firstRange(of: "://") else { return nil }
-        let text = url[scheme.upperBound...].prefix { $0 != "/" }
-        guard let colon = text.lastIndex(of: ":"),
-            let port = UInt16(text[text.index(after: colon)...])
+    private static func authority(of url: String) -> Endpoint? {
+        guard url.utf8.count <= 300, url.holds("://"), let place = Endpoint(written: url),
+            !place.host.isEmpty, place.host.utf8.areLettersDigits(or: "-.:_")
         else { return nil }
-        var host = text[..<colon]
-        if host.hasPrefix("["), host.hasSuffix("]") { host = host.dropFirst().dropLast() }
-        let isPlain = !host.isEmpty && host.utf8.areLettersDigits(or: "-.:_")
-        return isPlain ? (String(host), port) : nil
+        return place
     }
 }
 
@@ -113,7 +109,9 @@ extension Desired {
 extension ObservedContainer {
     /// Where its Patroni answers inside of it.
     var patroniPort: UInt16 {
-        guard case .plain(let text)? = environment["APIPORT"] else { return ContainerPort.patroni }
+        guard case .plain(let text)? = environment["APIPORT"], !isOnServersNetwork else {
+            return ContainerPort.patroni
+        }
         return UInt16(text.reveal()) ?? ContainerPort.patroni
     }
 }

@@ -61,6 +61,11 @@ package struct Observer: ReadingSource {
                 result.nodes[name] = reading.map(\.node)
                 said[name] = reading.value?.beside
             }
+            await readEntrypoints(on: probed, &result.nodes)
+            for name in probed where isFirst && result.nodes[name]?.value != nil {
+                guard let key = await nodes.hostKey(of: name) else { continue }
+                result.hostKeys = (result.hostKeys ?? [:]).merging([name: key]) { $1 }
+            }
             if isFirst, parts.contains(.applies) {
                 result.applies = said.compactMapValues { answers in
                     answers[Self.applies].map { String(decoding: $0.output, as: UTF8.self) }
@@ -75,6 +80,7 @@ package struct Observer: ReadingSource {
         let servers = result.nodes
         let answers = said
         async let told = askComponents(parts, on: servers, answers)
+        async let digests = askRegistries(parts)
         await askPostgres(parts, &result, said)
         await questions.ask(questions.questions)
         await questions.renew(questions.lateAnswers)
@@ -94,6 +100,7 @@ package struct Observer: ReadingSource {
         for (address, reading) in await told {
             result.components[address.service, default: [:]][address.node] = reading
         }
+        result.digests = await digests ?? result.digests
         if observed.nodes.isEmpty, questions.findsNoMember {
             await questions.ask(questions.neighbourQuestions)
             questions.nameNeighbours(in: &result)
@@ -250,7 +257,7 @@ extension Desired {
     /// Images that a node may have to run: members and etcd may come to any node.
     func images(on node: NodeName) -> [ImageReference] {
         let own = containers().filter { $0.address.node == node }.map(\.image)
-        return Set(own + [postgres.image, etcd.image] + postgres.members.compactMap(\.image))
-            .sorted()
+        let members = [postgres.image] + (etcd.isOfOthers ? [] : [etcd.image])
+        return Set(own + members + postgres.members.compactMap(\.image)).sorted()
     }
 }

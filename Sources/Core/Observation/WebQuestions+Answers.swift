@@ -21,7 +21,12 @@ extension WebQuestions {
         }
         if parts.contains(.configuration) { observed.configuration = configuration }
         if parts.contains(.etcd) {
-            observed.etcd = etcd.reduce(into: [:]) { $0[$1.key] = etcdMember($1.value) }
+            observed.etcd = etcd.sorted { $0.key < $1.key }.reduce(into: [:]) { all, asked in
+                // One that others keep goes by its address until it tells its name.
+                let answer = etcdMember(asked.value)
+                let told = observer.desired.etcd.isOfOthers ? answer.value?.ownName : nil
+                all[told.flatMap { all[$0] == nil ? $0 : nil } ?? asked.key] = answer
+            }
         }
         for case .component(let address) in parts {
             var nodes = observed.components[address.service] ?? [:]

@@ -113,6 +113,10 @@ struct WebQuestions {
                 ? .silent(nodes[member.node]?.reason ?? "\(member.node) was not looked at")
                 : .ask(observer.place(member.node, member.clientPort, among: nodes))
         }
+        for endpoint in observer.desired.askedEtcd {
+            etcd[EtcdName(endpoint.authority)] = observer.place(ofEtcd: endpoint, among: nodes)
+                .map { .ask($0) }
+        }
         for part in observer.desired.components.all {
             guard case .web(let port, let page)? = part.question else { continue }
             for address in part.addresses(in: observer.desired) {

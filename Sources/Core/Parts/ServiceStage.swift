@@ -105,6 +105,12 @@ struct ServiceStage: Stage {
                             "every \(type(of: wayIn).title) reachable before one of them goes down")
                     return []
                 }
+                let kept = situation.blueprint.spec(address)?.ports.map(\.host) ?? []
+                for port in Set(container.ports.map(\.host)).subtracting(kept).sorted()
+                where wayIn != nil {
+                    draft.advise(
+                        "\(address) closes its port \(port): whoever uses it needs another one")
+                }
                 return [
                     draft.add(
                         "recreate:\(suffix)", .container(.recreate, address, role), because: causes,

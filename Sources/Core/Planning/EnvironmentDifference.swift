@@ -8,6 +8,8 @@ extension ContainerDifference {
         where !isWithoutEffect(key) {
             let field = "environment.\(key)"
             guard let shown = live.variable(key) else {
+                // Its own program may set it, and tells once it runs.
+                if isPostgres, live.hidesVariables, live.state != .running { continue }
                 changes.append(FieldChange(field, old: "(not set)", new: wanted.description))
                 continue
             }
@@ -105,6 +107,12 @@ extension ContainerDifference {
     private func knowsMost(_ shown: ObservedText, _ wanted: ResolvedText) -> Bool {
         guard isPostgres, let text = shown.reveal() else { return false }
         let (known, hosts) = (Self.hosts(text), Self.hosts(wanted.reveal()))
+        // On its server's network it may ask the member beside it, as no new container can.
+        if live.isOnServersNetwork {
+            return known.subtracting(hosts).allSatisfy {
+                Endpoint(written: $0, orPort: ContainerPort.etcdClient)?.isOfOwnServer == true
+            }
+        }
         return known.isSubset(of: hosts) && known.count * 2 > hosts.count
     }
 
@@ -130,7 +138,7 @@ extension ContainerDifference {
     /// An old SPILO_CONFIGURATION without its password.
     private func configuration(_ value: String) -> String {
         let text = OnlyForNewContainers.removed(
-            from: PatroniLogin.masked(spiloConfiguration: value))
+            from: PatroniLogin.masked(spiloConfiguration: value), always: true)
         return SecretLooks.suggested(by: text) ? "(another value)" : text
     }
 }

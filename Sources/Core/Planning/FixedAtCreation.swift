@@ -154,7 +154,8 @@ extension Draft {
         let (postgres, kept) = (situation.desired.postgres, situation.topology.kept)
         let parameters = postgres.spiloConfiguration["postgresql"]?["parameters"]
         guard parameters?[FixedAtCreation.buffers] == nil else { return }
-        for node in situation.desired.nodes.map(\.name) where situation.node(node)?.memory != nil {
+        for node in situation.desired.nodes.map(\.name) {
+            guard let memory = situation.node(node)?.memory else { continue }
             let greedy = situation.topology.members.filter { member in
                 member.node == node && !member.hasLimit(postgres)
                     && situation.node(node)?.container(member.name.service) != nil
@@ -163,7 +164,8 @@ extension Draft {
             guard greedy.count > 2 else { continue }
             advise(
                 "\(greedy.joined(separator: ", ")) each take a quarter of \(node)'s memory for"
-                    + " themselves: set postgres.resources.memory")
+                    + " themselves: set postgres.resources.memory to at most "
+                    + ByteCount(memory.bytes / Int64(greedy.count)).rounded)
         }
     }
 

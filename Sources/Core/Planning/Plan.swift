@@ -11,6 +11,8 @@ package struct Plan: Equatable, Sendable {
     package var concerns: [Concern] = []
     /// Nothing of the cluster is there yet, whether a step makes it or something is in the way.
     package var isAbsent = false
+    /// Of each server that has some.
+    package var pins: [NodeName: Pins] = [:]
     package var isEmpty: Bool { steps.isEmpty && blockers.isEmpty }
     /// Made without the manifest's secrets: to be read, and never applied.
     package var isWithoutSecrets: Bool {

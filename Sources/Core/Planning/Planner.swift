@@ -58,10 +58,11 @@ package enum Planner {
         if goal == .manifest { NeighbourStage(draft).refuse() }
         SharedServices.refuse(draft)
         Rules.refuseSharedServers(draft)
+        let pins = draft.pins()
         let plan = Plan(
             cluster: desired.name, steps: draft.steps, blockers: draft.blockers,
             notes: draft.notes, concerns: Concerns(draft).find(),
-            isAbsent: goal == .manifest && situation.isFirstStart)
+            isAbsent: goal == .manifest && situation.isFirstStart, pins: pins)
         let redactor = secrets.map { Redactor($0) } ?? observed.redactor()
         return Look(
             health: ClusterHealth(observed),
@@ -102,6 +103,7 @@ package enum Planner {
         draft.tellOfLeftovers()
         draft.warnOfSharedMemory()
         draft.tellOfTried()
+        draft.tellOfIdleTags()
         draft.tellOfEndlessEtcd()
         EtcdHoles.tell(draft)
         draft.findLockedOut()

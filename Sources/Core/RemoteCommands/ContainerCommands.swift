@@ -3,13 +3,16 @@ extension Command {
     static let pulling = "pull "
 
     /// Loads an image, whatever is present of it already.
+    /// - Parameter digest: what the plan found behind its name; that is loaded, and gets the name.
     package static func pullImage(
-        _ image: ImageReference, limit: Duration
+        _ image: ImageReference, digest: String? = nil, limit: Duration
     ) throws(UnquotableText) -> Command {
-        Command(
+        let name = try ShellWord.quote(image.text)
+        let pinned = try ShellWord.quote(image.text + (digest.map { "@\($0)" } ?? ""))
+        return Command(
             "\(pulling)\(image)",
-            preluded: "docker pull --quiet \(try ShellWord.quote(image.text)) > /dev/null\n",
-            limit: limit)
+            preluded: "docker pull --quiet \(pinned) > /dev/null\n"
+                + (digest == nil ? "" : "docker tag \(pinned) \(name)\n"), limit: limit)
     }
 
     /// Creates a service's container from the project's compose.yaml, or with `recreating` makes it

@@ -43,6 +43,7 @@ package enum HistoryCommands {
             timeout 5 flock 9
             if [ -s \(path) ] && [ -n "$(tail -c 1 \(path))" ]; then echo >> \(path); fi
             printf '%s\\n' "$line" >> \(path)
+            printf '%s\\n' "$line" | timeout 2 logger -t matriarch --size 8192 2> /dev/null 9>&- || :
             if [ "$(wc -c < \(path))" -gt \(largest) ]; then
               tail -c \(largest / 2) \(path) | tail -n +2 > state/.history.new
               if [ ! -s state/.history.new ]; then

@@ -48,11 +48,19 @@ package enum TestRow {
 
     /// What to do where a row was not written, by what psql said.
     package static func remedy(_ said: String, at node: NodeName) -> String {
-        said.holds(complaint)
-            ? "look at it; to have it made anew: matriarch psql --database postgres --"
-                + " -c 'DROP SCHEMA matriarch CASCADE'"
-            : "the port may be closed, or the password may differ; see"
-                + " matriarch logs haproxy@\(node)"
+        [
+            (
+                complaint,
+                "look at it; to have it made anew: matriarch psql --database postgres -- -c 'DROP SCHEMA matriarch CASCADE'"
+            ),
+            ("password authentication failed", passwordAgain(for: "postgres")),
+            ("no pg_hba.conf entry", "add the rule: host all all samenet scram-sha-256"),
+        ].first { said.holds($0.0) }?.1
+            ?? "the port may be closed; see matriarch logs haproxy@\(node)"
+    }
+
+    static func passwordAgain(for user: String) -> String {
+        "give \(user) the password of the manifest's secret again: matriarch psql, then \\password \(user)"
     }
 
     /// Through a way in, by a member's own client and password. Answers with how long the commit took.

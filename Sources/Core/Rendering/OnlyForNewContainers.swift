@@ -40,8 +40,9 @@ enum OnlyForNewContainers {
     ].flatMap { [$0, $0.replacing("\"", with: "\\\"")] }
 
     /// A text of settings, or a file in which it stands between quotes, as an older version wrote it.
-    static func removed(from text: String) -> String {
-        guard text.holds("create_replica_method") else { return text }
+    /// - Parameter always: also where a person has written a part of it.
+    static func removed(from text: String, always: Bool = false) -> String {
+        guard always || text.holds("create_replica_method") else { return text }
         return words.reduce(text) { $0.with("", inPlaceOf: $1) }
     }
 }

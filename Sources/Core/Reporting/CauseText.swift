@@ -44,7 +44,7 @@ extension JSONValue {
             case "undeclared": "\(object): \(text)"
             case "waiting": "\(object) has to wait: \(text)"
             case "left_for_later":
-                "left for later, because writes would pause: "
+                "left for later, as it pauses writes or waits for what does: "
                     + texts("steps").joined(separator: "; ")
             case "did_not_help" where object != Note.parameter:
                 "\(object) still differs although an apply changed it: \(text). Matriarch tries again"

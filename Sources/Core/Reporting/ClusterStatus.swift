@@ -131,6 +131,9 @@ package struct ClusterStatus: Sendable {
         look.topology.desired.components.withContainers.flatMap { component in
             let answers = look.observed.components[component.service] ?? [:]
             let groups = Dictionary(grouping: answers.keys.sorted()) { node in
+                if look.isSomebodysOwn(ContainerAddress(component.service, on: node)) {
+                    return "made by hand; to try it: matriarch verify --write"
+                }
                 guard let answer = answers[node]?.value else { return "did not answer" }
                 return type(of: component).words(answer) ?? "answers"
             }
@@ -228,6 +231,7 @@ extension ClusterStatus.Votes {
         guard all > 0 else { return "no member answers" }
         let count = "\(healthy) of \(all) votes"
         if healthy < quorum { return count + "; without a quorum nobody can take the lead" }
+        if healthy == all, all < 3 { return count + "; the loss of one stops writes" }
         return healthy == quorum ? count + "; another loss may stop writes" : count
     }
 }

@@ -156,7 +156,7 @@ extension Hazard {
         switch self {
         case .dataLoss: "data is deleted or replaced"
         case .outage: "applications may fail meanwhile"
-        case .adopt: "Matriarch takes over or removes what was made by hand"
+        case .adopt: "Matriarch takes over or removes what it did not make"
         case .singleCopy: "only one copy of the data is left"
         case .closePorts: "clients that use these ports from outside are cut off"
         case .archiveGap: "a part of the WAL archive may be missing for ever"

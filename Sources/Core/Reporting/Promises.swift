@@ -44,7 +44,9 @@ extension Look {
                         ?? .unreachable(health.leader == nil ? reason : "nobody is known who could")
                 ))
         }
-        if !topology.desired.isSingleNode { promises.append(votes()) }
+        if !topology.desired.isSingleNode, !topology.desired.hasClosedEtcd {
+            promises.append(votes())
+        }
         promises += topology.desired.components.all.flatMap { $0.promises(self) }
         promises += topology.desired.services.map(works) + [declared()]
         return promises + kept + [fixes, certificates].compactMap(\.self)
@@ -129,7 +131,8 @@ extension Look {
                 name, .broken, "\(others.keys.sorted()[0]) names another leader than \(leader)",
                 remedy: "it may be cut off from etcd; see matriarch logs, with its name")
         }
-        return Promise(name, .holds, "\(leader), named by \(observed.views.count)")
+        let witnesses = observed.views.values.count { $0.value != nil }
+        return Promise(name, .holds, "\(leader), named by \(witnesses)")
     }
 
     private var replication: Promise {

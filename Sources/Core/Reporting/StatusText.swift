@@ -7,7 +7,8 @@ extension ClusterStatus {
         }
         lines.append("")
         if !members.isEmpty { lines += table(style) + [""] }
-        var facts = [("etcd", etcd.words)]
+        let isAsked = !look.topology.desired.hasClosedEtcd
+        var facts = [("etcd", isAsked ? etcd.words : "not asked, as it needs a login")]
         if let postgres, postgres.made != nil || postgres.isOver {
             facts.append(("postgres", postgres.words))
         }
@@ -17,6 +18,9 @@ extension ClusterStatus {
         }
         if let services { facts.append(("services", services)) }
         facts += backups?.facts.map { ("backups", $0) } ?? []
+        if !look.topology.desired.hasBackups, !look.plan.isAbsent {
+            facts.append(("backups", "none in the manifest; see docs/backups.md"))
+        }
         facts += look.copies.map {
             ("copies", "\($0.words); to remove it: matriarch restore --remove \($0.name)")
         }

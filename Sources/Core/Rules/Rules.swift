@@ -70,4 +70,6 @@ package enum ReadingNeed: Hashable, Sendable {
     case catalog
     /// What each server lacks of that.
     case setup(ServerSetup)
+    /// What the registry has by that name, as this server reaches it.
+    case digest(ImageReference, on: NodeName)
 }

@@ -21,7 +21,7 @@ struct BackupCommand: AsyncParsableCommand {
             commandName: "now",
             abstract: "Make a backup, besides those of the schedule.",
             discussion: """
-                The leader sends a whole copy of its data. Clients go on working. Then backups that \
+                The leader, or with `madeBy` a replica, sends a whole copy. Clients go on working. Then backups that \
                 are older than `keep` asks for are deleted.
 
                   matriarch backup now cluster.yaml
@@ -30,16 +30,20 @@ struct BackupCommand: AsyncParsableCommand {
         @OptionGroup var manifest: ManifestOptions
 
         func run() async throws {
-            let desired = try manifest.onlyCluster().desired
+            let desired = try await BackupCommand.withBackups(manifest)
             let entry = Entry("backup now") { try? JSONText.value(of: $0)["name"]?.string }
+            var isByReplica = false
             _ = try await BackupCommand.perform(desired, as: entry) { look in
-                let name = try look.present()
-                guard let leader = look.membersThatRun[name], look.observed.backups != nil else {
+                let name = MakeBackup.maker(in: look, beside: try look.present())
+                isByReplica = name != look.leader
+                guard let member = look.membersThatRun[name], look.observed.backups != nil else {
                     throw UnknownName(
                         text: "\(name) has no access to the store; see matriarch plan")
                 }
-                return (leader.node, try MakeBackup.command(in: leader.container))
+                return (member.node, try MakeBackup.command(in: member.container))
             }
+            // The leader remembers for some minutes what is in the store.
+            if isByReplica { _ = try await BackupCommand.perform(desired, Backups.lookAgain) }
             Console.write("The backup is in the store.\n")
         }
     }
@@ -60,7 +64,7 @@ struct BackupCommand: AsyncParsableCommand {
         @OptionGroup var manifest: ManifestOptions
 
         func run() async throws {
-            let desired = try manifest.onlyCluster().desired
+            let desired = try await BackupCommand.withBackups(manifest)
             let entry = Entry("backup verify") { BackupState.Proof(printed: $0)?.text }
             let said = try await BackupCommand.perform(desired, as: entry) { look in
                 let copy = try RestoredCopy(in: look)
@@ -92,10 +96,16 @@ struct BackupCommand: AsyncParsableCommand {
 
         func run() async throws {
             let list = try await BackupCommand.ask(
-                try manifest.onlyCluster().desired, Backups.list)
+                try await BackupCommand.withBackups(manifest), Backups.list)
             Console.write(
                 format == .json ? list.prettyText : BackupState(list).text.linesSafeForTerminal)
         }
+    }
+
+    static func withBackups(_ manifest: ManifestOptions) async throws -> Desired {
+        let desired = try manifest.onlyCluster().desired
+        try await about(desired.name) { try Backups.require(in: desired) }
+        return desired
     }
 
     /// What the store says, by way of the cluster's servers.

@@ -23,9 +23,12 @@ struct InitCommand: AsyncParsableCommand {
         try options.checkOutput()
         let search = ClusterSearch(at: try options.servers(try logins()))
         let sight = try await ReadingSession.sight(of: search.known)
+        let digests = try await ReadingSession.using(search.known) {
+            await $0.nodes.ask(NewManifest.questions(sight)).compactMapValues(\.value)
+        }
         let manifest: NewManifest
         do throws(NewManifest.NotEmpty) {
-            manifest = try NewManifest(name, on: search.known, sight)
+            manifest = try NewManifest(name, on: search.known, sight, digests: digests)
         } catch {
             throw Failure(error.problems.map(\.safeForTerminal))
         }

@@ -66,6 +66,14 @@ struct PlanCommand: AsyncParsableCommand {
             """)
     var isWithoutSecrets = false
 
+    @Flag(
+        name: .customLong("without-commands"),
+        help: """
+            Refuse a manifest that takes a secret from a command. For a machine that plans what was \
+            merged, and that whoever merges must not control.
+            """)
+    var isWithoutCommands = false
+
     @Option(
         name: .customLong("servers-of"),
         help: ArgumentHelp(
@@ -260,6 +268,14 @@ struct PlanCommand: AsyncParsableCommand {
     }
 
     private func secrets(of entry: ManifestFiles.Entry) async throws -> Secrets? {
-        isWithoutSecrets ? nil : try await entry.secrets()
+        guard !isWithoutSecrets else { return nil }
+        for case (let name, .command) in entry.desired.neededSecrets.sorted(by: { $0.key < $1.key })
+        where isWithoutCommands {
+            throw Failure(
+                "\(entry.desired.name): the secret \(name) comes from a command, which"
+                    + " --without-commands refuses. Take it from a variable or a file",
+                ending: .refused)
+        }
+        return try await entry.secrets()
     }
 }

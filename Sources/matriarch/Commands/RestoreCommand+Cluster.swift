@@ -3,17 +3,30 @@ import Core
 
 /// The whole cluster goes back.
 extension RestoreCommand {
-    func goBack(_ desired: Desired) async throws {
+    /// The cluster of the manifest that `--as` names gets the data. The origin's servers are not asked.
+    func clone(_ original: Desired) async throws {
+        var command = self
+        (command.operation.manifest.named, command.operation.manifest.cluster) = (name, nil)
+        let desired = try command.operation.manifest.onlyCluster().desired
+        let origin = try await about(desired.name) { try CloneOrigin(original, for: desired) }
+        try await command.goBack(desired, origin)
+        guard !operation.isDryRun else { return }
+        Console.write(
+            "Next, for its roles' passwords and its services: matriarch apply \(name.safeForTerminal)\n"
+        )
+    }
+
+    func goBack(_ desired: Desired, _ origin: CloneOrigin? = nil) async throws {
         let look = try await ReadingSession.using(desired) { try await $0.look(at: desired) }
         guard look.plan.isAbsent else {
-            return try await replaceData(desired, look, operation)
+            return try await replaceData(desired, look, origin, operation)
         }
         // Asked once for both.
         var operation = operation
         operation.consent.yes = true
         do {
             try await makeEmpty(desired, beside: look)
-            try await replaceData(desired, nil, operation)
+            try await replaceData(desired, nil, origin, operation)
         } catch {
             do { try await stopEmpty(desired, operation) } catch let another {
                 throw Failure([error, another])
@@ -24,24 +37,28 @@ extension RestoreCommand {
 
     /// - Parameter look: `nil`: the cluster was made just now, for this data.
     private func replaceData(
-        _ desired: Desired, _ look: Look?, _ operation: OperationOptions
+        _ desired: Desired, _ look: Look?, _ origin: CloneOrigin?, _ operation: OperationOptions
     ) async throws {
         Console.complain(["\(desired.name): asking the store what it has"])
         try await refuseTablespaces(desired)
         let moment = to ?? "latest"
         let isRepeated = operation.consent.accepted.contains(.repeated)
         let data: String?
-        if !isRepeated, let last = look?.lastRestore, last.moment == moment, isMeant(last) {
+        if origin != nil {
+            data = from.map { "=\($0)" }
+        } else if !isRepeated, let last = look?.lastRestore, last.moment == moment, isMeant(last) {
             data = last.data
         } else {
             let places = BackupState(try await BackupCommand.ask(desired, Backups.list)).places
             data = try source(places, isNew: look == nil, desired)
         }
-        let backup = try await check(moment, data, desired)
+        let backup = try await check(moment, data, of: origin, desired)
         try await operation.reach { look in
             .restored(
                 Goal.Restore(
-                    to: moment, from: data, of: backup.size, isRepeated: isRepeated, in: look))
+                    to: moment, from: data ?? origin.flatMap { _ in backup.system },
+                    of: backup.size,
+                    origin: origin, isRepeated: isRepeated, in: look))
         }
         guard !operation.isDryRun else { return }
         await tellOfOrder(desired) { session in

@@ -16,6 +16,11 @@ struct RestoreCommand: AsyncParsableCommand {
 
               matriarch restore cluster.yaml --to 2026-12-22T14:03:00+01:00 --table film
 
+            With another cluster's manifest, that cluster gets the data, under its own names and \
+            passwords:
+
+              matriarch restore cluster.yaml --to latest --as test.yaml --accept data-loss
+
             With --in-place the cluster itself goes back. Nobody can use it meanwhile. What it \
             has is kept, in the store and beside the restored data. This needs --accept data-loss.
 
@@ -45,7 +50,9 @@ struct RestoreCommand: AsyncParsableCommand {
 
     @Option(
         name: .customLong("as"),
-        help: ArgumentHelp("What to call the copy, or the schema for --table.", valueName: "name"))
+        help: ArgumentHelp(
+            "What to call the copy, the schema for --table, or the manifest of a clone.",
+            valueName: "name"))
     var name = "restored"
 
     @Option(
@@ -81,6 +88,8 @@ struct RestoreCommand: AsyncParsableCommand {
         return "\(date)T" + words.dropFirst().joined().replacing("UTC", with: "Z")
     }
 
+    private var isClone: Bool { name.hasSuffix(".yaml") || name.hasSuffix(".yml") }
+
     func validate() throws {
         guard [to != nil, remove != nil, undo, forget].count(where: \.self) == 1 else {
             throw ValidationError("say to when: --to latest, or --to 2026-12-22T14:03:00+01:00")
@@ -98,13 +107,20 @@ struct RestoreCommand: AsyncParsableCommand {
         guard from.map(RestoredCopy.canBeFrom) ?? true else {
             throw ValidationError("--from takes a number, as `matriarch backup list` shows it")
         }
-        guard RestoredCopy.canBeCalled(remove ?? name) else {
+        guard !isClone || to != nil && !inPlace && table == nil else {
+            throw ValidationError("--as with a manifest needs --to, and no --in-place or --table")
+        }
+        guard isClone || RestoredCopy.canBeCalled(remove ?? name) else {
             throw ValidationError("a copy's name has lower-case letters, digits and hyphens")
         }
     }
 
     func run() async throws {
-        let desired = try operation.manifest.onlyCluster().desired
+        let desired =
+            to != nil || undo
+            ? try await BackupCommand.withBackups(operation.manifest)
+            : try operation.manifest.onlyCluster().desired
+        if isClone { return try await clone(desired) }
         if inPlace || undo { return try await goBack(desired) }
         guard !operation.isDryRun else {
             return Console.write(
@@ -126,10 +142,10 @@ struct RestoreCommand: AsyncParsableCommand {
     /// Before anything stops or is made: whether the store has it. What was committed a moment ago has to
     /// be there first, where somebody leads: a restore that was cut off goes on without a leader.
     func check(
-        _ moment: String, _ data: String?, _ desired: Desired
+        _ moment: String, _ data: String?, of origin: CloneOrigin? = nil, _ desired: Desired
     ) async throws -> Backups.Source {
         let look = try await ReadingSession.using(desired) { try await $0.look(at: desired) }
-        if look.leader != nil, !operation.isDryRun {
+        if look.leader != nil, origin == nil, !operation.isDryRun {
             do {
                 _ = try await BackupCommand.perform(desired, Backups.flush)
             } catch {
@@ -138,7 +154,9 @@ struct RestoreCommand: AsyncParsableCommand {
             }
         }
         let source = Backups.Source(
-            try await BackupCommand.ask(desired) { try Backups.check(moment, in: data, $0) })
+            try await BackupCommand.ask(desired) {
+                try Backups.check(moment, in: data, of: origin, $0)
+            })
         if let damaged = source.damaged {
             Console.complain([
                 "the backup of \(damaged) is damaged, so an older one is taken; the log leads on from it"

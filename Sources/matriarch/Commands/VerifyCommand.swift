@@ -115,6 +115,7 @@ struct VerifyCommand: AsyncParsableCommand {
             }
         }
         let written = promises.count { $0.verdict == .holds }
+        guard written > 0 else { return promises }
         let counts = await session.reading.nodes.ask(
             members.mapValues {
                 TestRow.count(id, of: written, in: $0.container, on: $0.node)

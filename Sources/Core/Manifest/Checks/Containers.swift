@@ -44,8 +44,11 @@ extension Checks {
     /// Why a variable may not be declared; `nil`: it may.
     private func reserved(_ name: String, in path: String) -> String? {
         if path.hasPrefix("postgres") {
+            if let row = Self.spilo.first(where: { $0.names.contains(name) }) { return row.hint }
             if name.hasPrefix("PATRONI_") { return "Spilo drops it; use postgres.configuration" }
-            return Self.spilo.first { $0.names.contains(name) }?.hint
+            return ["CONSUL_", "ZOOKEEPER_", "EXHIBITOR_"].contains(
+                where: name.uppercased().hasPrefix)
+                ? "Spilo would take that for the cluster's store, in place of etcd" : nil
         }
         guard path == "etcd", name.hasPrefix("ETCD_") else { return nil }
         let own = [
@@ -62,7 +65,13 @@ extension Checks {
     private static let spilo: [(names: Set<String>, hint: String)] = [
         (["SCOPE"], "it is the cluster's name"),
         (["SPILO_CONFIGURATION", "PATRONI_CONFIGURATION"], "use postgres.spiloConfiguration"),
-        (["PGPASSWORD_SUPERUSER", "PGPASSWORD_STANDBY"], "name the secret in postgres.users"),
+        (["PATRONI_TAGS"], "use postgres.tags"),
+        (
+            [
+                "PGPASSWORD_SUPERUSER", "PGPASSWORD_STANDBY", "PATRONI_SUPERUSER_PASSWORD",
+                "PATRONI_REPLICATION_PASSWORD",
+            ], "name the secret in postgres.users"
+        ),
         (
             [
                 "ETCD_HOST", "ETCD_HOSTS", "ETCD3_HOST", "ETCD3_HOSTS", "ETCD_DISCOVERY_DOMAIN",
@@ -78,7 +87,8 @@ extension Checks {
             "Matriarch sets it from the nodes and the members' ports"
         ),
         (["SSL_RESTAPI_CERTIFICATE", "SSL_RESTAPI_CERTIFICATE_FILE"], plainPatroni),
-        (["PGUSER_SUPERUSER", "PGUSER_STANDBY"], "the users are postgres and standby"),
+        (["PGUSER_SUPERUSER"], "the superuser is postgres"),
+        (["PGUSER_STANDBY"], "use postgres.replicationUser"),
         (["PGUSER_ADMIN", "PGPASSWORD_ADMIN"], "Spilo's admin user cannot log in since Patroni 4"),
         (
             ["PGROOT", "PGDATA", "PGHOME", "NAMESPACE"],

@@ -1,7 +1,7 @@
 import LibYAML
 
 extension Checks {
-    /// etcd has no certificates and asks for no password: whoever reaches it owns the cluster, and a
+    /// Without `tls` etcd asks for no password: whoever reaches it owns the cluster, and a
     /// port that docker publishes passes ufw. So the nodes meet on a private network (S13).
     mutating func networks() {
         for (name, view) in root["nodes"].entries {

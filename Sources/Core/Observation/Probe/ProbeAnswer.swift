@@ -207,12 +207,14 @@ extension NodeProbe {
         node.volumes = DockerAnswer.volumes(volumes, project: project)
         node.folders = DockerAnswer.folders(volumes, project: project)
         for image in request.images {
-            guard let id = documents[imagePath(image)]?["Id"]?.string else { continue }
-            node.images[image] = ObservedImage(id: id)
+            guard let record = documents[imagePath(image)], let id = record["Id"]?.string
+            else { continue }
+            node.images[image] = ObservedImage(
+                id: id, digest: DockerAnswer.imageDefaults(record).digests?.first)
         }
         node.containers = try containers(documents, for: request)
         // On the server's own network a container of ours listens as any program does.
-        guard !node.containers.contains(where: { $0.networks == ["host"] }) else { return }
+        guard !node.containers.contains(where: \.isOnServersNetwork) else { return }
         let programs = Listeners.programs(
             listening ?? "", besides: DockerAnswer.published(running))
         guard !programs.isEmpty else { return }
@@ -250,6 +252,7 @@ extension NodeProbe {
                     }
                     container.extras = DockerAnswer.extras(
                         document, image: images[container.imageID])
+                    container.findOwnPorts()
                     containers.append(container)
                 }
             } catch { throw .answer(error) }

@@ -130,6 +130,10 @@ package enum NodeProbe {
             done <"$settings"
         done
         if [ -d "$root" ]; then section free "$(df -Pk -- "$root" 2>/dev/null)"; fi
+        # Since Docker 29 images lie there, whatever data-root says.
+        [ ! -d /var/lib/containerd ] || [ ! -d "$root" ] ||
+            [ "$(stat -Lc %d /var/lib/containerd)" = "$(stat -Lc %d "$root")" ] ||
+            disks="$disks /var/lib/containerd"
         space=
         for disk in $disks; do
             [ -d "$disk" ] || continue

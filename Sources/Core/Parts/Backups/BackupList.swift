@@ -7,10 +7,11 @@ extension Backups {
     /// Whether the store has what it takes to go to a moment. It says what it has where it does not.
     /// - Returns: a question whose answer is for `Source`.
     package static func check(
-        _ moment: String, in data: String?, _ look: Look
+        _ moment: String, in data: String?, of origin: CloneOrigin? = nil, _ look: Look
     ) throws(UnknownName) -> Question<JSONValue> {
-        try ask(look) { () throws(UnquotableText) in
-            try "check " + target(moment, in: data ?? look.observed.backups?.data)
+        try ask(look, options: origin?.options ?? "") { () throws(UnquotableText) in
+            let own = origin == nil ? look.observed.backups?.data : nil
+            return try "check " + target(moment, in: data ?? own)
         }
     }
 
@@ -19,10 +20,13 @@ extension Backups {
         package var size: ByteCount?
         /// When newer ones were made, which are damaged.
         package var damaged: String?
+        /// Whose data it is.
+        package var system: String?
 
         package init(_ answer: JSONValue) {
             size = answer["size"]?.size
             damaged = answer["damaged"]?.words
+            system = answer["place"]?.words.map { String($0.prefix { $0.isASCII && $0.isNumber }) }
         }
     }
 
@@ -31,9 +35,16 @@ extension Backups {
         try ShellWord.quote(moment) + " " + ShellWord.quote(data ?? "")
     }
 
+    /// For what has no sense without them.
+    package static func require(in desired: Desired) throws(UnknownName) {
+        if desired.hasBackups { return }
+        throw UnknownName(
+            text: "the manifest has no backups: docs/backups.md says how to turn them on")
+    }
+
     /// The leader; while none runs, any member's container has what it takes to ask the store.
     private static func ask(
-        _ look: Look, _ command: () throws(UnquotableText) -> String
+        _ look: Look, options: String = "", _ command: () throws(UnquotableText) -> String
     ) throws(UnknownName) -> Question<JSONValue> {
         let members = look.membersThatRun.sorted { $0.key < $1.key }
         let running = members.first { $0.key == look.leader } ?? members.first
@@ -45,8 +56,9 @@ extension Backups {
         do {
             script =
                 try running == nil
-                ? RestoredCopy.inVolumes(of: ShellWord.quote(place.container), command())
-                : call(command(), in: place.container)
+                ? RestoredCopy.inVolumes(
+                    of: ShellWord.quote(place.container), command(), options: options)
+                : call(command(), in: place.container, options: options)
         } catch {
             throw UnknownName(text: "\(error)")
         }
@@ -79,8 +91,10 @@ extension Backups {
     }
 
     /// The script that runs a command of the archive program in a member's container.
-    static func call(_ command: String, in container: String) throws(UnquotableText) -> String {
-        "exec docker exec -u postgres \(try ShellWord.quote(container)) \(program) \(command)\n"
+    static func call(_ command: String, in container: String, options: String = "")
+        throws(UnquotableText) -> String
+    {
+        "exec docker exec \(options)-u postgres \(try ShellWord.quote(container)) \(program) \(command)\n"
     }
 }
 
@@ -130,6 +144,7 @@ extension BackupState.Place {
         lines += copies.map { copy in
             let took = copy.began.map { ", in \(Duration.seconds(copy.ended - $0).elapsedText)" }
             return "  \(Moments.text(of: copy.ended))  \(copy.size?.rounded ?? "?")"
+                + (copy.isDelta ? ", changes only" : "")
                 + (copy.stored.map { ", \($0.rounded) in the store" } ?? "") + (took ?? "")
         }
         if let proof = proofs.first {
@@ -159,4 +174,8 @@ extension BackupState.Proof {
             + (loss.map { "; \($0) s of data would have been lost" } ?? "")
             + untried.map { "; \($0)" }.joined()
     }
+}
+
+extension Desired {
+    var hasBackups: Bool { components[Backups.self] != nil }
 }

@@ -1,14 +1,16 @@
 /// What the leader's archive program says of the store, and of what has yet to get there.
 package struct BackupState: Sendable {
-    /// A whole copy of the data.
+    /// A copy of the data, or of what changed since the one before.
     package struct Copy: Sendable {
         package var name: String
         /// Seconds since the epoch.
         package var began: Int64?
         package var ended: Int64
+        /// With those that it builds on.
         package var size: ByteCount?
         /// What it takes in the store.
         package var stored: ByteCount?
+        var isDelta: Bool { name.holds("_D_") }
     }
 
     /// One that was restored to see whether it can be.
@@ -96,10 +98,7 @@ extension BackupState {
         waitingSince = archiver?["oldestWaiting"]?.moment
         archiveProblem = archiver?["lastError"]?.words
         copyBegan = answer["begun"]?.moment
-        // Each member remembers its own. Another one may have led since, and made newer ones.
-        if let run = answer["lastRun"], newest?.ended ?? 0 <= run["end"]?.moment ?? .max {
-            (copyProblem, copyWarning) = (run["error"]?.words, run["warning"]?.words)
-        }
+        learn(from: [answer])
         if answer["archives"] == .bool(false) {
             // Then Postgres shows no command either, whatever it is.
             archiveObstacle =
@@ -107,6 +106,15 @@ extension BackupState {
                 ? "archive_mode is off" : "the manifest has an archive_command of its own"
         }
         gap = answer["gap"]?.moment
+    }
+
+    /// How the last backup ended. Each member remembers its own, and another one may have made newer ones.
+    fileprivate mutating func learn(from answers: [JSONValue]) {
+        func end(_ run: JSONValue) -> Int64 { run["end"]?.moment ?? .max }
+        let runs = answers.compactMap { $0["lastRun"] }.filter { $0.object != nil }
+        guard let run = runs.max(by: { end($0) < end($1) }), newest?.ended ?? 0 <= end(run)
+        else { return }
+        (copyProblem, copyWarning) = (run["error"]?.words, run["warning"]?.words)
     }
 
     /// The leader knows its data also where the store is silent, and better than what the store said last.
@@ -127,6 +135,11 @@ extension BackupState.Place {
                 .sorted { $0.began > $1.began },
             end: answer["reachesTo"]?.moment)
         request = answer["request"]?.words
+        for index in copies.indices.dropLast().reversed() where copies[index].isDelta {
+            let sizes = copies[index...].prefix(2).compactMap(\.size?.bytes)
+            copies[index].size =
+                sizes.count < 2 ? nil : ByteCount(min(sizes[0] + sizes[1], 1 << 50))
+        }
     }
 }
 
@@ -175,6 +188,10 @@ extension Observed {
     package var backups: BackupState? {
         guard let (node, answer) = leadersAnswer, answer["leads"] == .bool(true) else { return nil }
         var state = BackupState(answer)
+        let all = (components[Backups.service] ?? [:]).sorted { $0.key < $1.key }
+        state.learn(
+            from: [answer] + all.compactMap(\.value.value).filter { $0["byReplica"] == .bool(true) }
+        )
         state.clock = nodes[node]?.value?.clock
         return state
     }

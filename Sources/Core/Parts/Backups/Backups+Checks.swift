@@ -4,8 +4,18 @@ extension Checks {
     /// What is said beside `backups`, and does nothing there or harm.
     mutating func backups() {
         guard root["backups"].isMapping else { return }
+        let stores = [root["backups"]["store"]] + root["backups"]["moreStores"].items
+        for (index, store) in stores.enumerated() where store.isMapping {
+            access(to: store, index == 0 ? "backups.store" : "backups.moreStores[\(index - 1)]")
+        }
         for (path, view) in parts where path == "postgres" || path.hasPrefix("postgres.") {
             warnOfOldSpilo(view["image"])
+            for (name, value) in view["environment"].entries
+            where ["SSL_CERT_FILE", "SSL_CERT_DIR", "AWS_CA_BUNDLE"].contains(name) {
+                warn(
+                    value.keyMark, "\(path).environment.\(name) does not reach the backups",
+                    hint: "name the store's authority: backups.store.s3.authority: FILE")
+            }
             let idle = view["environment"].entries.filter { Backups.replaces($0.key) }
             guard let first = idle.first else { continue }
             let names = idle.map(\.key).joined(separator: ", ")
@@ -24,7 +34,6 @@ extension Checks {
                 hint: "take it out; it follows from backups.maxLoss")
         }
         if !root["backups"]["encryption"].isPresent {
-            let stores = [root["backups"]["store"]] + root["backups"]["moreStores"].items
             for endpoint in stores.map({ $0["s3"]["endpoint"] })
             where endpoint.text?.hasPrefix("http://") == true {
                 warn(
@@ -47,6 +56,22 @@ extension Checks {
                 "postgres.spiloConfiguration.postgresql.\(group).\(name) keeps the log away from"
                     + " backups",
                 hint: "take it out: without the log no backup can be restored")
+        }
+    }
+
+    /// By both halves of a key, or by the server's role.
+    private mutating func access(to store: View, _ path: String) {
+        let hasRole = store["serverRole"].bool == true
+        for key in ["accessKey", "secretKey"] where store[key].isPresent == hasRole {
+            if hasRole {
+                error(
+                    store[key].keyMark, "\(path) has \(key) and serverRole",
+                    expected: "only one of them")
+            } else {
+                error(
+                    store.mark, "\(path).\(key) is missing", expected: "a mapping of secret",
+                    hint: "if the servers may write by their role in the cloud: serverRole: true")
+            }
         }
     }
 

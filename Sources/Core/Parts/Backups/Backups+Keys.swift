@@ -9,14 +9,24 @@ extension Backups {
         Key("endpoint", .text(.webAddress), "Where the store answers. Default: Amazon's."),
         Key("region", .text(.word), default: Store.region, "Its region."),
         Key("path", .text(.storePath), "A folder of the bucket. Default: none."),
+        Key(
+            "authority", .text(.word),
+            "A file with the authority that signed the store's certificate; relative to the manifest."
+        ),
+        Key(
+            "lock", .text(.days),
+            "For how long nobody can delete what was sent. The bucket needs object lock."),
     ])
 
     private static let place = ObjectShape(keys: [
         Key(
             "s3", .object(bucket), isRequired: true,
             "A bucket of Amazon's, or one that works like it."),
-        Key("accessKey", secret, isRequired: true, "Who writes there."),
-        Key("secretKey", secret, isRequired: true, "The key's secret half."),
+        Key("accessKey", secret, "Who writes there."),
+        Key("secretKey", secret, "The key's secret half."),
+        Key(
+            "serverRole", .boolean, default: false,
+            "In place of keys: the role that each server has in its cloud (IAM)."),
     ])
 
     package static let keys = [
@@ -26,7 +36,21 @@ extension Backups {
             "Other places that get the same. Each has to take the log."),
         Key(
             "schedule", .text(.schedule), default: standard.schedule,
-            "When a whole copy is made, as cron writes it; in UTC."),
+            "When a backup is made, as cron writes it; in UTC."),
+        Key(
+            "madeBy", .words(["leader", "replica"]), default: "leader",
+            "Who sends the data. Where no replica streams, the leader does."),
+        Key(
+            "deltas", .integer(0...30), default: standard.deltas,
+            "How many backups of the schedule have only what changed, between two whole ones."),
+        Key(
+            "limits",
+            .object(
+                ObjectShape(keys: [
+                    Key(
+                        "line", .quantity, "What a backup may send in a second. Default: no limit."),
+                    Key("disk", .quantity, "What it may read in a second. Default: no limit."),
+                ])), "So that clients do not feel a backup."),
         Key("keep", .text(.days), default: standard.keep.inWords, "How far back one can go."),
         Key(
             "maxLoss", .duration, default: standard.maxLoss.text,

@@ -17,7 +17,7 @@ package struct Backups: DeclaredPart {
     ]
     /// In a folder that only root enters. On the server, Postgres' user of the containers may be anybody.
     static let enclosure = "root-only/README"
-    package static let paths = programs.keys + [settingsPath, enclosure]
+    package static let paths = programs.keys + [settingsPath, authoritiesPath, enclosure]
     private static let enclosing = FileSpec(
         path: enclosure,
         content: ResolvedText(
@@ -43,22 +43,16 @@ package struct Backups: DeclaredPart {
     /// How old the last proof by a restore may be.
     var verify = Duration.days(7)
 
-    /// A bucket, and who may write there.
-    package struct Store: Hashable, Sendable {
-        /// `nil`: Amazon's.
-        var endpoint: String?
-        var bucket: String
-        var region = Self.region
-        /// A folder of the bucket, for a bucket that is used for other things too.
-        var path: String?
-        var accessKey: SecretName
-        var secretKey: SecretName
-
-        static let region = "us-east-1"
-    }
+    /// A replica makes those of the schedule, where one streams.
+    var isMadeByReplica = false
+    /// How many of the schedule have only what changed, between two whole ones.
+    var deltas = 0
+    /// What a backup may send and read in a second.
+    var lineLimit: ByteCount?
+    var diskLimit: ByteCount?
 
     private init() {
-        store = Store(bucket: "", accessKey: "", secretKey: "")
+        store = Store(bucket: "")
     }
 
     /// As it is where the manifest says no more.
@@ -72,12 +66,16 @@ package struct Backups: DeclaredPart {
         maxLoss = view["maxLoss"].duration ?? maxLoss
         encryption = view["encryption"]["secret"].text.map { SecretName($0) }
         verify = view["verify"].text.flatMap(Duration.init(days:)) ?? verify
+        isMadeByReplica = view["madeBy"].text == "replica"
+        deltas = view["deltas"].int ?? deltas
+        (lineLimit, diskLimit) = (view["limits"]["line"].bytes, view["limits"]["disk"].bytes)
     }
 
-    private var stores: [Store] { [store] + moreStores }
+    var stores: [Store] { [store] + moreStores }
 
     package var secretNames: Set<SecretName> {
-        Set(stores.flatMap { [$0.accessKey, $0.secretKey] } + [encryption].compactMap(\.self))
+        Set((stores.flatMap { [$0.accessKey, $0.secretKey] } + [encryption]).compactMap(\.self))
+            .union(publicFiles.keys)
     }
 
     package func nodes(in desired: Desired) -> [NodeName] { desired.memberNodes }
@@ -143,7 +141,7 @@ package struct Backups: DeclaredPart {
             FileSpec(
                 path: path, content: ResolvedText(String(decoding: bytes, as: UTF8.self)),
                 mode: 0o755)
-        } + [settings(of: topology.desired, secrets)]
+        } + [settings(of: topology.desired, secrets)] + authorities(secrets)
     }
 
     /// Read by the program at each start, so a new key needs no restart.
@@ -157,6 +155,12 @@ package struct Backups: DeclaredPart {
         let key = encryption.flatMap { secrets[$0] }
         var lines = "# \(FileSpec.signature).\n" + store.settings(of: desired.name, secrets, key)
         lines += Self.setting("KEEP_DAYS", "\(keep.components.seconds / 86_400)")
+        for (name, number) in [
+            ("BY_REPLICA", isMadeByReplica ? 1 : 0), ("DELTAS", Int64(deltas)),
+            ("LINE_LIMIT", lineLimit?.bytes ?? 0), ("DISK_LIMIT", diskLimit?.bytes ?? 0),
+        ] where number > 0 {
+            lines += Self.setting(name, "\(number)")
+        }
         // Spilo hands them to nobody but its own archive.
         for name in Self.proxies {
             guard let proxy = desired.postgres.environment[name] else { continue }
@@ -164,10 +168,12 @@ package struct Backups: DeclaredPart {
         }
         if !moreStores.isEmpty { lines += Self.setting("STORES", "\(stores.count)") }
         // The program reads the file once for each store.
+        let first = ["AWS_ENDPOINT", "AWS_S3_FORCE_PATH_STYLE"]
+        let unset = first + store.optionalSettings.map(\.name).filter { !first.contains($0) }
         for (number, store) in stores.enumerated().dropFirst() {
             lines +=
                 "if [ \"${STORE:-1}\" = \(number + 1) ]; then\n"
-                + "unset AWS_ENDPOINT AWS_S3_FORCE_PATH_STYLE\n"
+                + "unset \(unset.joined(separator: " "))\n"
                 + store.settings(of: desired.name, secrets, key)
                 + "fi\n"
         }
@@ -186,34 +192,6 @@ package struct Backups: DeclaredPart {
 
     /// Spilo's user postgres.
     private static let owner = "101:103"
-}
-
-extension Backups.Store {
-    fileprivate init(_ view: View) {
-        let place = view["s3"]
-        self.init(
-            endpoint: place["endpoint"].text, bucket: place["bucket"].text ?? "",
-            region: place["region"].text ?? Self.region, path: place["path"].text,
-            accessKey: SecretName(view["accessKey"]["secret"].text ?? ""),
-            secretKey: SecretName(view["secretKey"]["secret"].text ?? ""))
-    }
-
-    fileprivate func settings(
-        of cluster: ClusterName, _ secrets: Secrets, _ encryption: Secret?
-    ) -> String {
-        let folder = [bucket, path, cluster.rawValue].compactMap(\.self)
-        var values = [
-            ("AWS_ACCESS_KEY_ID", secrets[accessKey]?.reveal() ?? ""),
-            ("AWS_SECRET_ACCESS_KEY", secrets[secretKey]?.reveal() ?? ""),
-        ]
-        if let encryption { values.append(("ENCRYPTION_KEY", encryption.reveal())) }
-        values.append(("WALG_S3_PREFIX", "s3://" + folder.joined(separator: "/")))
-        if let endpoint {
-            values += [("AWS_ENDPOINT", endpoint), ("AWS_S3_FORCE_PATH_STYLE", "true")]
-        }
-        values.append(("AWS_REGION", region))
-        return values.map { Backups.setting($0, $1) }.joined()
-    }
 }
 
 extension Template {

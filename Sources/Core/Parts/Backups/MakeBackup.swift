@@ -20,7 +20,16 @@ package struct MakeBackup: Action.Task {
         return [.command(command, on: place.node)]
     }
 
-    /// - Parameter container: the leader's.
+    /// Who makes one that a person asks for: a replica that streams, if the manifest wants that.
+    package static func maker(in look: Look, beside leader: MemberName) -> MemberName {
+        guard look.topology.desired.components[Backups.self]?.isMadeByReplica == true else {
+            return leader
+        }
+        return look.membersThatRun.keys.sorted().first { $0 != leader && look.health.isHealthy($0) }
+            ?? leader
+    }
+
+    /// - Parameter container: of the member that makes it.
     package static func command(
         in container: String, isWaitedFor: Bool = true
     ) throws(UnquotableText) -> Command {
@@ -37,6 +46,7 @@ extension Backups {
         defer { tell(draft) }
         guard let backups = situation.desired.components[Self.self] else { return }
         backups.judgeEncryption(draft)
+        backups.refuseEmptyAuthorities(draft)
         guard situation.unknownNodes.isEmpty, isFirst(draft) else { return }
         draft.add(
             "backup", .task(MakeBackup()),

@@ -36,15 +36,29 @@ struct RestoreStage: Stage {
         order.stop(
             members.puttingLast { $0.name == leader },
             while: .allStops(isLed: leader != nil), because: "its data is replaced")
-        let data = RestoreData(member: first.name, to: restore.moment, from: restore.data)
+        let data = RestoreData(
+            member: first.name, to: restore.moment, from: restore.data, origin: restore.origin)
         order.setAside(
             members, for: data, because: "what the cluster has is kept, in data.aside-…")
         order.run(
             "restore:\(first.name)", data,
             because: [
                 .topology(
-                    "the cluster goes back to \(restore.state); later changes are no longer in it")
+                    restore.origin.map {
+                        "it gets \(restore.state), from the backups of \($0.cluster)"
+                    }
+                        ?? "the cluster goes back to \(restore.state); later changes are no longer in it"
+                )
             ], disruption: .dataLoss)
+        // Its roles have no passwords, and the next apply has to know that.
+        for node in situation.desired.nodes.map(\.name)
+        where restore.origin != nil
+            && situation.node(node)?.files[PreparedDatabase.note.path] != nil
+        {
+            order.run(
+                "forget-database:\(node)", ForgetDatabase(node: node),
+                because: [.topology("the next apply prepares the new data")], limit: nil)
+        }
         order.lead(first, of: restore.system, because: "it has the restored data")
         follow(members.filter { $0 != first }, order, hasBackup: false)
     }
@@ -131,12 +145,15 @@ extension Goal {
         package var since: Int64
         /// Of the backup that it takes.
         package var size: ByteCount?
+        /// `nil`: the backups are the cluster's own.
+        var origin: CloneOrigin?
 
         /// - Parameter isRepeated: also where the cluster's data came by the same restore.
         package init(
             to moment: String, from data: String?, of size: ByteCount? = nil,
-            isRepeated: Bool = false, in look: Look
+            origin: CloneOrigin? = nil, isRepeated: Bool = false, in look: Look
         ) {
+            self.origin = origin
             self.moment = moment
             self.data = data ?? look.observed.backups?.data
             self.size = size
@@ -157,7 +174,9 @@ extension Goal {
 
         /// For people: `the newest state of 7722182969062887484`
         package var state: String {
-            guard moment == "latest" else { return "its data of \(moment)" }
+            guard moment == "latest" else {
+                return "\(origin == nil ? "its" : "the") data of \(moment)"
+            }
             return data.map { "the newest state of \($0.drop { $0 == "=" })" } ?? "the newest state"
         }
 
@@ -196,11 +215,15 @@ struct RestoreData: Action.Task {
     var member: MemberName
     var to: String
     var from: String?
+    var origin: CloneOrigin?
 
     var json: JSONValue {
         .term(
             "database", verb: "restore", member: member,
-            ["to": .string(to), "from": from.map { .string($0) }])
+            [
+                "to": .string(to), "from": from.map { .string($0) },
+                "origin": origin.map { .string($0.cluster.rawValue) },
+            ])
     }
 
     func traits(in topology: Topology) -> Traits {
@@ -211,7 +234,7 @@ struct RestoreData: Action.Task {
         let place = try facts.seen(member)
         let restore = SetDataAside.inVolumes(
             of: "\"$id\"", Self.program, "restore \(try Backups.target(to, in: from))",
-            options: "--env-file /dev/stdin")
+            options: (origin?.options ?? "") + "--env-file /dev/stdin")
         // The member's own users and passwords, which no command line may show.
         let script = """
             id=\(try ShellWord.quote(place.container.id))

@@ -44,7 +44,9 @@ package struct RestoredCopy: Sendable {
                 let container = seen.containers.first(where: { $0.id == place.container })
             else { return nil }
             return Server(
-                node: place.node, free: free, image: container.imageID, member: container.id,
+                node: place.node, free: free,
+                image: container.isImageGone == true ? container.image.text : container.imageID,
+                member: container.id,
                 hasOldLocales: container.variable("USE_OLD_LOCALES")?.reveal() == "true",
                 hasLeader: place.node == leaders)
         }
@@ -230,8 +232,8 @@ package struct RestoredCopy: Sendable {
     }
 
     /// The program beside the data of a member that does not run.
-    static func inVolumes(of id: String, _ command: String) -> String {
-        SetDataAside.inVolumes(of: id, asPostgres, command, options: "")
+    static func inVolumes(of id: String, _ command: String, options: String) -> String {
+        SetDataAside.inVolumes(of: id, asPostgres, command, options: options)
     }
 
     fileprivate static func seen(in observed: Observed, _ project: Project) -> [Seen] {

@@ -4,7 +4,7 @@
 #
 #   push PATH                      archive_command
 #   fetch NAME PATH                restore_command
-#   backup [cron|begin|wait]       on the leader: makes a backup, and deletes what is too old
+#   backup [cron|begin|wait]       makes a backup, and deletes what is too old
 #   flush                          on the leader: waits until what is committed is in the store
 #   look                           what status shows, quickly
 #   forget                         has the next look ask the store again
@@ -15,6 +15,7 @@
 #   prove [DATA]                   restores the newest backup, and checks what comes out
 #
 # DATA is a system's number, for its data and what was restored from it, or =PLACE for one place.
+# With BACKUP_ORIGIN=CLUSTER, check and restore read the backups of that cluster, for a clone.
 # Ends with 0 when it is done, with 2 after a wrong command, and else with 1: then the last line of
 # the errors says why. Answers are one line of JSON. Notes and logs are beside the data directory.
 set -u
@@ -44,6 +45,19 @@ fail() { # KIND SENTENCE
     exit "${status:-1}"
 }
 
+setting() { (. "$here/store.env" && eval "say \"\${$1:-}\""); } # NAME
+
+# How many buffers of this size fit into a tenth of the memory that this container has. With WAL-G's own numbers
+# they take a gigabyte, and the kernel may end Postgres for it.
+buffers() { # MIB MOST
+    read -r _ memory _ </proc/meminfo
+    for most in $(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null); do
+        [ "$most" = max ] || memory=$((most >> 10 < memory ? most >> 10 : memory))
+    done
+    count=$((memory / 10240 / $1))
+    say $((count < 1 ? 1 : count < $2 ? count : $2))
+}
+
 # Asks WAL-G about `place`. Secrets are in its environment alone. With 0 seconds there is no limit.
 walg() { # SECONDS ARGUMENT…
     (
@@ -51,7 +65,19 @@ walg() { # SECONDS ARGUMENT…
         shift
         set -a
         . "$here/store.env"
+        [ -z "${BACKUP_ORIGIN:-}" ] || WALG_S3_PREFIX=${WALG_S3_PREFIX%/*}/$BACKUP_ORIGIN
         WALG_S3_PREFIX=$WALG_S3_PREFIX${place:+/$place}
+        case $1 in
+            wal-push) : "${WALG_UPLOAD_CONCURRENCY:=$(buffers 40 16)}" ;;
+            *-fetch) : "${WALG_DOWNLOAD_CONCURRENCY:=$(buffers 40 10)}" ;;
+            backup-push)
+                # About three parts are on their way, and each has a buffer for each line.
+                lines=$(nproc) WALG_S3_MAX_PART_SIZE=8388608
+                WALG_UPLOAD_CONCURRENCY=$(buffers 32 $((lines < 10 ? lines : 10)))
+                [ -z "${LINE_LIMIT:-}" ] || WALG_NETWORK_RATE_LIMIT=$LINE_LIMIT
+                [ -z "${DISK_LIMIT:-}" ] || WALG_DISK_RATE_LIMIT=$DISK_LIMIT
+                [ -z "${is_delta:-}" ] || WALG_DELTA_MAX_STEPS=$DELTAS ;;
+        esac
         WALG_UPLOAD_WAL_METADATA=INDIVIDUAL
         # Else it tries for an hour to read what is damaged, which only a restore has to do.
         [ "$1 ${is_proof:-}" = "backup-fetch " ] || WALG_DOWNLOAD_FILE_RETRIES=0
@@ -100,6 +126,8 @@ why() {
     done <<'TABLE'
 room;[Nn]o space left;There is no room left on the disk.
 denied;SignatureDoesNotMatch|InvalidAccessKey|AccessDenied|Forbidden;The store refuses the key.
+denied;NoCredentialProviders;The server has no role that a container can use.
+denied;[Mm]issing Object ?Lock;The bucket has no object lock.
 denied;NoSuchBucket;The bucket does not exist.
 denied;AuthorizationHeaderMalformed|BucketRegionError;The bucket is in another region.
 denied;x509;The certificate of the store is not trusted.
@@ -428,12 +456,12 @@ flush() {
     send_log
 }
 
-# The newest backup from before that time stays: from it one can go to all times since. A restore from the
+# The newest whole backup from before that time stays: from it one can go to all times since. A restore from the
 # oldest one may take a day.
 delete_old() {
     since=$(. "$here/store.env" && date -u -d "$((KEEP_DAYS + 1)) days ago" +%Y-%m-%dT%H:%M:%SZ)
     all=$(backups "$place") || return
-    oldest=$(say "$all" | awk -v since="$since" '$1 < since { name = $3 } END { print name }')
+    oldest=$(say "$all" | awk -v since="$since" '$1 < since && $3 !~ /_D_/ { name = $3 } END { print name }')
     [ "$oldest" ] || return 0
     walg 0 delete before FIND_FULL "$oldest" --confirm || return
     # WAL-G does not hear that a store refused to delete single objects.
@@ -442,14 +470,51 @@ delete_old() {
         { say "why: denied The store keeps what is to be deleted." >>"$log" && return 1; }
 }
 
-push_data() {
-    # Each part that is on its way has a buffer more than it has lines, and there are about three such parts.
-    # With WAL-G's own numbers that is a gigabyte, and the kernel may end Postgres for it.
-    lines=$(nproc)
-    export WALG_UPLOAD_CONCURRENCY=$((lines < 10 ? lines : 10)) WALG_S3_MAX_PART_SIZE=8388608
+# Changes are told by places in the log. So they build only on this member's own last backup, in this timeline
+# and with these settings.
+has_base() {
+    [ "$(setting DELTAS)" ] && [ "$notes-base$STORE" -nt "$here/store.env" ] || return
+    timeline=$(sql "select lpad(upper(to_hex(timeline_id)), 8, '0') from pg_control_checkpoint()")
+    backups "$place" | tail -n 1 | grep -q " $(grep "^base_$timeline" "$notes-base$STORE")\$"
+}
+
+push_data() { # [cron]
+    # What a person asks for is whole: it may be to replace a damaged one.
+    [ "${1:-}" != cron ] || ! has_base || is_delta=1
     niceness=5
     walg 0 backup-push "$PGDATA" || give_up
-    sed -n 's/.*Wrote backup with name \([^ ]*\).*/\1/p' "$log"
+    sed -n 's/.*Wrote backup with name \([^ ]*\).*/\1/p' "$log" | tee "$notes-base$STORE" 2>/dev/null || :
+}
+
+# The replica that makes the backups of the schedule, if one is to: the first that streams.
+chosen() {
+    [ "$(setting BY_REPLICA)" ] || return 0
+    timeout 60 patronictl -c "$HOME/postgres.yml" list -f tsv 2>/dev/null |
+        awk -F '\t' '$5 == "streaming" && $4 !~ /Leader/ { print $2 }' | sort | head -n 1
+}
+
+# From a replica, with the login that Patroni has.
+on_leader() { # COMMAND…
+    (
+        way=$(sql "select sender_port || ' ' || sender_host from pg_stat_wal_receiver") && [ "$way" ] || exit
+        PGPORT=${way%% *} PGHOST=${way#* } PGPASSWORD=$(python3 -I -c 'import sys, yaml
+print(yaml.safe_load(open(sys.argv[1]))["postgresql"]["authentication"]["superuser"]["password"])' \
+            "${HOME:-}/postgres.yml" 2>/dev/null)
+        export PGPASSWORD PGCONNECT_TIMEOUT=10
+        "$@"
+    )
+}
+
+# A replica's backup begins at the leader's last checkpoint, and is named after that. So it needs a new one.
+catch_up() {
+    since=$(on_leader sql "select pg_switch_wal(); checkpoint; select pg_current_wal_lsn()") ||
+        fail postgres "This replica cannot log in to the leader."
+    for _ in $(seq 3000); do
+        [ "$(sql "select pg_last_wal_replay_lsn() >= :'text'" "${since##*
+}")" != t ] || return 0
+        sleep 0.2
+    done
+    fail replica "This replica is more than ten minutes behind the leader."
 }
 
 # Whoever makes one while others wait does not wait for hours: it goes on behind this answer.
@@ -480,11 +545,14 @@ backup() { # [cron|begin|wait]
         begin
         return
     fi
-    if ! leads; then
+    leads && own='' || own=$(uname -n)
+    if [ "${1:-}" = cron ]; then
         # All members have the same schedule.
-        [ "${1:-}" != cron ] || return 0
+        [ "$(chosen)" = "$own" ] || return 0
+    elif [ "$own" ] && [ -z "$(setting BY_REPLICA)" ]; then
         fail replica "Another member leads."
     fi
+    is_replica=$own
     needs_log
     # One that is being made will do, once it is in the store.
     if [ "${1:-}" = wait ] && ! flock -ns "$notes.lock" true; then
@@ -502,10 +570,15 @@ backup() { # [cron|begin|wait]
         quote "$error"),\"warning\":$(quote "$warning")}" >"$notes.new" &&
         mv "$notes.new" "$notes.json"' EXIT
     place=$(own_place)
-    name=$(everywhere push_data) || give_up
+    [ -z "$is_replica" ] || catch_up
+    name=$(everywhere push_data "${1:-}") || give_up
     name=${name%%
 *}
-    send_log
+    if [ "$is_replica" ]; then
+        on_leader send_log || fail postgres "The leader did not send the log that this backup needs."
+    else
+        send_log
+    fi
     everywhere delete_old || warning="Old backups cannot be deleted: $(why | cut -d ' ' -f 2-)"
     forget
     error=
@@ -542,6 +615,7 @@ look() {
     list=$([ "$store" = ok ] || set -- -mmin -1440
         find "$notes-list" -newer "$here/store.env" "$@" -exec cat {} + 2>/dev/null)
     request=$(cat "$PGDATA/backup_request" 2>/dev/null)
+    [ -z "$(setting BY_REPLICA)" ] || state="${state%\}},\"byReplica\":true}"
     say "${state%\}},\"place\":$(quote "$(own_place)"),\"request\":$(quote "$request"),\"store\":$(
         quote "$store"),${list:-\"backups\":[],\"gap\":null},\"begun\":$(
         quote "$(under_way)"),\"lastRun\":$(cat "$notes.json" 2>/dev/null || echo null)}"

@@ -152,6 +152,18 @@ take() { # END PLACE NAME
     end=$1 place=$2 backup=$3
 }
 
+# The file of the log that the backup begins with.
+first_file() { say "${backup#base_}" | cut -c -24; }
+
+# The backup, and those that it builds on. One that has only changes ends with the first file of the one before.
+chain() {
+    say "$all" | sort -r | awk -v place="$place" -v wanted="$backup" '
+        $2 != place || (found ? index($3, wanted) != 1 : $3 != wanted) { next }
+        { print $3; found = 1; wanted = "base_" substr($3, 33) }
+        $3 !~ /_D_/ { whole = 1; exit }
+        END { exit !whole }'
+}
+
 # The log leads on from the backup before a damaged one, too. A proof is of the newest.
 take_older() {
     [ ! "${is_proof:-}" ] || return
@@ -175,9 +187,9 @@ check() { # TIME|latest [DATA]
     settle
     find_size
     while
-        say "$files" | grep -q "^${backup#base_} " ||
-            fail missing "The store has lost ${backup#base_}, the file of the log that this backup begins with."
-        before=$(hole "${backup#base_}" "$files")
+        say "$files" | grep -q "^$(first_file) " ||
+            fail missing "The store has lost $(first_file), the file of the log that this backup begins with."
+        before=$(hole "$(first_file)" "$files")
         [ "$before" ]
     do
         end=$(written "${before% *}") || give_up
@@ -194,7 +206,7 @@ check() { # TIME|latest [DATA]
 # One can go to what is before a lost part of the log, also if no commit comes after the target there.
 stop_before_hole() {
     [ "$target" != latest ] || return 0
-    before=$(hole "${backup#base_}" "$files")
+    before=$(hole "$(first_file)" "$files")
     case $before in *lost) ;; *) return 0 ;; esac
     before=${before% *}
     reached=$(written "$before") || give_up
@@ -218,6 +230,11 @@ parts() {
 }
 
 check_backup() {
+    names=$(chain) || fail damaged "The backup is damaged: the one that it builds on is missing."
+    for backup in $names; do check_parts; done
+}
+
+check_parts() {
     wanted=$(walg 0 st cat "basebackups_005/$backup/files_metadata.json" | parts)
     [ "$wanted" ] || give_up
     label=$(say "$wanted" | sed -n 's/^label \(.*\)\.tar\.lz4$/\1/p')
@@ -236,10 +253,14 @@ check_backup() {
 }
 
 find_size() {
-    size=$(walg 60 st cat "basebackups_005/$backup/metadata.json") || give_up
-    size=${size#*uncompressed_size\":}
-    size=${size%%[!0-9]*}
-    [ "$size" ] || fail damaged "The backup is damaged: it does not tell its size."
+    size=0
+    for name in $(chain); do
+        own=$(walg 60 st cat "basebackups_005/$name/metadata.json") || give_up
+        own=${own#*uncompressed_size\":}
+        own=${own%%[!0-9]*}
+        [ "$own" ] || fail damaged "The backup is damaged: it does not tell its size."
+        size=$((size + own))
+    done
 }
 
 # Besides what others on this disk need at least.
@@ -432,8 +453,24 @@ set_passwords() {
     done
 }
 
+# A clone takes no password of its origin, and reads no slot that its origin's subscriptions read.
+make_own() {
+    sql "update pg_authid set rolpassword = null;
+        update pg_subscription set subenabled = false, subslotname = null, subconninfo = '';
+        select split_part(:'text', ' ', 1) as role, split_part(:'text', ' ', 2) as old,
+            split_part(:'text', ' ', 3) as new \gset
+        select format('create role %I login replication', :'role')
+            where not exists (select from pg_roles where rolname = :'role') \gexec
+        select format('alter database %I rename to %I', datname, :'new') from pg_database
+            where datname = :'old' and datname <> 'postgres'
+            and not exists (select from pg_database where datname = :'new') \gexec
+        " "${PGUSER_STANDBY:-standby} ${BACKUP_DATABASES:-}" ||
+        refuse postgres "The clone cannot be parted from its origin: $(tail -n 1 "$notes-sql.log")"
+}
+
 restore() { # TIME|latest [DATA]
     recover "$@"
+    [ -z "${BACKUP_ORIGIN:-}" ] || make_own
     set_passwords
     stop_postgres
     say "$restored" | tee "$notes-restored.json"

@@ -25,7 +25,7 @@ struct CheckOldKeys: Action.Task {
             + " them: under etcd, write environment: { \(Self.variable): write-only-skip-check }"
         let script = """
             id=\(try ShellWord.quote(place.container.id))
-            image=$(docker inspect -f '{{.Image}}' "$id")
+            image=\(SetDataAside.image(of: #""$id""#))
             said=$(docker run --rm --network none --volumes-from "$id:ro" --entrypoint etcdutl "$image" \
             check v2store --data-dir=\(try ShellWord.quote(data.target)) 2>&1) || {
               printf '%s\\n' "$said" >&2

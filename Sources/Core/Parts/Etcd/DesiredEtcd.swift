@@ -6,6 +6,9 @@ package struct Etcd: Hashable, Sendable {
     package var dataPath: String?
     package var environment: [String: Template] = [:]
     package var resources: Resources = Resources()
+    /// In place of all that: where an etcd answers that others keep.
+    package var endpoints: [Endpoint] = []
+    var isOfOthers: Bool { !endpoints.isEmpty }
 }
 
 extension Etcd: Part {

@@ -11,8 +11,34 @@ extension Checks {
         }
     }
 
+    /// It is Matriarch's, with an image. Or others keep it, and nothing else can be said of it.
+    private mutating func keeperOfEtcd() {
+        let view = root["etcd"]
+        guard view["endpoints"].isPresent else {
+            guard view["members"].isPresent, !view["image"].isPresent else { return }
+            return error(view.keyMark, "etcd.image is missing", expected: Shape.image.expectation)
+        }
+        for (key, value) in view.entries where !["endpoints", "members"].contains(key) {
+            error(
+                value.keyMark, "etcd.\(key) has no effect beside etcd.endpoints",
+                hint: "take it out: Matriarch does not change that etcd")
+        }
+        for item in view["endpoints"].items
+        where item.text.flatMap({ Endpoint(written: $0) })?.isOfOwnServer == true {
+            error(
+                item.mark, "etcd.endpoints has an address at which no container reaches etcd",
+                expected: "that of its server")
+        }
+        if desired.tls != nil {
+            error(
+                root["tls"].keyMark, "tls cannot be declared beside etcd.endpoints",
+                hint: "take it out: it would have members call etcd by certificates of ours")
+        }
+    }
+
     /// etcd survives the loss of fewer than half of its members, and a server is lost as a whole.
     mutating func etcd() {
+        keeperOfEtcd()
         let members = desired.etcd.members
         let mark = root["etcd"]["members"].keyMark
         if members.count == 2 {
@@ -43,4 +69,14 @@ extension Checks {
                 "etcd members \(names) are all on \(node) and are lost together")
         }
     }
+}
+
+extension TextRule {
+    static let endpoint = TextRule(
+        expectation: "an address with its port, such as 10.0.0.1:2379",
+        pattern: "^([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:]+\\]):[1-9][0-9]{0,4}$", maximumLength: 260,
+        accepts: { text in
+            text.wholeMatch(of: /([A-Za-z0-9._\-]+|\[[0-9A-Fa-f:]+\]):[1-9][0-9]{0,4}/) != nil
+                && Endpoint(written: text) != nil
+        }, hint: { $0.holds("://") ? "write it without the scheme" : nil })
 }

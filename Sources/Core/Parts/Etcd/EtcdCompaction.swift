@@ -11,7 +11,9 @@ extension Draft {
         advise(
             "nothing compacts the database of \(endless.joined(separator: ", ")): it grows until it is"
                 + " full, and then nobody can write. Write environment: {"
-                + " \(ObservedContainer.retention): 1h } under etcd, and apply")
+                + " \(ObservedContainer.retention): 1h } under etcd, and apply"
+                + (situation.desired.etcd.members.count < 3
+                    ? ". That needs --accept outage: choose a quiet hour" : ""))
     }
 }
 

@@ -7,6 +7,13 @@ extension Concerns {
         let well = voters.count { observed.etcd[$0]?.value?.isHealthy == true }
         // Of five, one may be missing.
         let level = well <= voters.count / 2 + 1 ? Concern.Level.critical : .warning
+        for (name, reading) in observed.etcd.sorted(by: { $0.key < $1.key })
+        where situation.desired.etcd.isOfOthers && reading.value?.isHealthy != true {
+            tell(
+                .etcd, level, of: .member(name.service), "etcd \(name) ",
+                quote: reading.value?.trouble ?? "does not answer: \(reading.reason ?? "")",
+                remedy: "look at that member of etcd yourself: Matriarch does not keep it")
+        }
         for member in situation.desired.etcd.members
         where !situation.unknownNodes.contains(member.node) {
             let (name, object) = (member.name, Concern.Object.member(member.name.service))
@@ -36,6 +43,8 @@ extension Concerns {
             // One that is in nobody's list may work, as far as anybody knows.
             case let reading where !voters.contains(name):
                 if container?.state == .running { tell(unseen: object, reading?.reason) }
+            case _ where container == nil && situation.node(member.node) != nil:
+                broken("has no container")
             case let reading:
                 broken(
                     container?.whyItDoesNotRun

@@ -4,6 +4,7 @@ struct EtcdStage: Stage {
     let draft: Draft
 
     func plan() {
+        guard !situation.desired.etcd.isOfOthers else { return refuseOwnMembers() }
         let members = situation.desired.etcd.members
         if isFresh {
             let way = NewEtcdStage(draft)
@@ -179,7 +180,9 @@ struct EtcdStage: Stage {
 
     /// Nothing of etcd is anywhere, and everywhere was looked.
     var isFresh: Bool {
-        guard situation.unknownNodes.isEmpty else { return false }
+        guard situation.unknownNodes.isEmpty, !situation.desired.etcd.isOfOthers else {
+            return false
+        }
         return situation.desired.etcd.members.allSatisfy { member in
             guard let node = situation.node(member.node) else { return false }
             return node.container(member.name.service) == nil

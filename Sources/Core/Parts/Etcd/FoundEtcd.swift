@@ -19,7 +19,7 @@ struct FoundEtcd: Action.Task {
         let script = """
             id=\(try ShellWord.quote(place.container.id))
             words=$(docker inspect -f '{{range .Config.Cmd}}{{println .}}{{end}}' "$id")
-            image=$(docker inspect -f '{{.Image}}' "$id")
+            image=\(SetDataAside.image(of: #""$id""#))
             set --
             while IFS= read -r word; do
               [ -z "$word" ] || set -- "$@" "$word"

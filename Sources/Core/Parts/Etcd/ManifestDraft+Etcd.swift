@@ -1,5 +1,12 @@
 extension ManifestDraft {
     mutating func etcdBlock() -> ManifestTree.Field? {
+        if known.etcd.isOfOthers {
+            note(
+                "etcd is not in this project. It stays yours: Matriarch tells how it is, and never"
+                    + " changes its members", at: ["etcd"])
+            let list = ManifestTree.Value(.strings(known.etcd.endpoints.map(\.authority)))
+            return .init("etcd", [.init(key: "endpoints", value: list)])
+        }
         guard !etcd.isEmpty else {
             let stores = [
                 ("CONSUL_", "Consul"), ("ZOOKEEPER_", "ZooKeeper"), ("EXHIBITOR_", "ZooKeeper"),
@@ -11,8 +18,9 @@ extension ManifestDraft {
                     "this cluster keeps its state in \($1), and Matriarch needs etcd. Make a new cluster by"
                         + " matriarch init, and bring the data there by pg_dump and matriarch backup load"
                 }
-                    ?? "no container of the project runs etcd. Matriarch needs the members' etcd in the same"
-                    + " project: move it there first, then import again", at: [])
+                    ?? "the project has no etcd, and no member has ETCD3_HOSTS. Matriarch needs etcd's v3 API."
+                    + " Make a new cluster by matriarch init, and bring the data there by pg_dump and"
+                    + " matriarch backup load", at: [])
             return nil
         }
         let places = known.etcd.members.compactMap { etcd[$0.name] }

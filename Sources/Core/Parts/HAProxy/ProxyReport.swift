@@ -23,7 +23,8 @@ extension HAProxy {
     }
 
     package func promises(_ look: Look) -> [Promise] {
-        look.observed.haproxy.sorted { $0.key < $1.key }.map { node, reading in
+        look.observed.haproxy.sorted { $0.key < $1.key }.compactMap { node, reading in
+            guard !look.isSomebodysOwn(ContainerAddress(service, on: node)) else { return nil }
             let servers = reading.value?.up("pg_write")
             return Promise(
                 "HAProxy on \(node) writes to the leader",

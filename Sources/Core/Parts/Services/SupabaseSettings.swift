@@ -55,6 +55,15 @@ private struct Misfit {
                 if case .literal(let text) = $0 { text.holds("://") } else { false }
             } == true
         },
+        Misfit(
+            .gateway,
+            "answers without TLS on every address, and leads to Studio, a superuser behind one password",
+            hint: "use haproxy.ports.gateway in place of its port"
+        ) { gateway, desired in
+            gateway.ports.contains(where: \.isOnEveryAddress) && desired.service(.studio) != nil
+                && gateway.environment["DASHBOARD_PASSWORD"] != nil
+                && desired.components[TLS.self] != nil && desired.haproxy?.gatewayPort == nil
+        },
         withoutKeys(.storage, "JWT_JWKS"), withoutKeys(.realtime, "API_JWT_JWKS"),
         withoutKeys(.rest, "PGRST_JWT_SECRET"),
     ]

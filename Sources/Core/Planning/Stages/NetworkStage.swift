@@ -24,7 +24,8 @@ struct NetworkStage: Stage {
             guard case .present(let container, _) = standing, let seen = container.networks,
                 !seen.contains(network)
             else { continue }
-            if seen.contains("host") {
+            if container.isOnServersNetwork {
+                if isFoundByAddress(address) { continue }
                 draft.block(
                     address, seen: "it uses the server's own network (network_mode: host)",
                     expected: "the network \(network)",

@@ -10,6 +10,7 @@ struct RecoverStage: Stage {
         let observed = situation.observed
         // Of one that is gone with its data nothing goes on: an apply makes another.
         guard Rules.etcdMembers(observed) == nil, !EtcdStage(draft).isFresh,
+            !situation.desired.etcd.isOfOthers,
             StopStartStage(draft).isEverythingSeen(
                 "before etcd starts again with one member: another member that still runs would be"
                     + " a second etcd")

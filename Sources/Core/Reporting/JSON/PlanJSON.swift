@@ -61,7 +61,7 @@ package enum PlanJSON {
             "manifest_warnings": origin.flatMap {
                 $0.warnings.isEmpty ? nil : .strings($0.warnings)
             },
-            "nodes": nodes(topology),
+            "nodes": nodes(of: plan, in: topology),
             "steps": .array(steps),
             "blockers": .array(plan.blockers.map(\.json)),
             "notes": .array(plan.alarms.map(\.note) + plan.notes.map(\.json)),
@@ -73,11 +73,12 @@ package enum PlanJSON {
     }
 
     /// Which servers the plan is for.
-    static func nodes(_ topology: Topology) -> JSONValue {
+    static func nodes(of plan: Plan, in topology: Topology) -> JSONValue {
         .object(
             topology.desired.nodes.reduce(into: [:]) { nodes, node in
                 var fields = node.reach.object ?? [:]
                 fields["known_hosts"] = node.ssh.knownHostsIdentity.map { .string($0) }
+                fields.merge(plan.pins[node.name]?.json ?? [:]) { $1 }
                 nodes[node.name.rawValue] = .object(fields)
             })
     }

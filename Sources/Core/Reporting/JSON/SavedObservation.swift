@@ -158,6 +158,7 @@ extension Observed {
             }
         }
         (result.replayRates, result.applies) = (nil, nil)
+        (result.hostKeys, result.digests) = (nil, nil)
         result.configuration = configuration?.map { withDigests($0, named: "", word) }
         result.members = members.mapValues { reading in
             reading.map { member in

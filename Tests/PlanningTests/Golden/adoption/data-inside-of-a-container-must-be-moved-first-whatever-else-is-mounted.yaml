@@ -7,7 +7,6 @@ seen:
         - { source: { path: /srv/data }, target: /var/lib/postgresql/data, isReadOnly: false }
 only: [blocked]
 plan: |
-  blocked: postgres-2 on node-2: it uses the server's own network (network_mode: host); expected the network crm_default. To do: Its data is inside of the container, and would be gone with it: first move it into a volume. Recreate it by hand on the project's network with its ports published, one server at a time, and wait each time until all are healthy. Then try again.
   blocked: postgres-2 on node-2: has no mount at /home/postgres/pgdata; it has /srv/data:/var/lib/postgresql/data; expected a mount that is its data directory. To do: Matriarch has to recreate the container with its data at /home/postgres/pgdata. Stop the container, move the data into a volume of its own, and start it by hand with that volume as its data directory. Then try again.
 ---
 seen:
@@ -16,7 +15,6 @@ seen:
       mounts: [{ source: { path: /srv/data }, target: /home/postgres, isReadOnly: false }]
 only: [blocked]
 plan: |
-  blocked: postgres-2 on node-2: it uses the server's own network (network_mode: host); expected the network crm_default. To do: Recreate it by hand on the project's network with its ports published, one server at a time, and wait each time until all are healthy. Then try again.
   blocked: postgres-2 on node-2: has no mount at /home/postgres/pgdata; it has /srv/data:/home/postgres; expected a mount that is its data directory. To do: Matriarch has to recreate the container with its data at /home/postgres/pgdata. Stop the container, move the data into a volume of its own, and start it by hand with that volume as its data directory. Then try again.
 ---
 seen:
@@ -26,5 +24,4 @@ seen:
         - { source: { path: /srv/data }, target: /home/postgres/pgdata/pgroot, isReadOnly: false }
 only: [blocked]
 plan: |
-  blocked: postgres-2 on node-2: it uses the server's own network (network_mode: host); expected the network crm_default. To do: Recreate it by hand on the project's network with its ports published, one server at a time, and wait each time until all are healthy. Then try again.
   blocked: postgres-2 on node-2: has no mount at /home/postgres/pgdata; it has /srv/data:/home/postgres/pgdata/pgroot; expected a mount that is its data directory. To do: Matriarch has to recreate the container with its data at /home/postgres/pgdata. Stop the container, move the data into a volume of its own, and start it by hand with that volume as its data directory. Then try again.

@@ -7,7 +7,7 @@ verify: |
 seen: { postgres-2: { state: start failed, replicationState: null } }
 concerns: |
   exit 1
-  critical replica postgres-2: postgres-2 is start failed. To do: see why: matriarch logs postgres-2 --errors
+  critical replica postgres-2: postgres-2 failed to start. To do: see why: matriarch logs postgres-2 --errors
 ---
 only: [successor]
 verify: |
@@ -19,7 +19,7 @@ plan: |
   [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
   [1] -> #2 switchover:postgres-3, writePause, postgres-3 is to lead
   note: the manifest prefers postgres-2 to lead: the next apply hands the lead back
-  alarm: postgres-2 is start failed
+  alarm: postgres-2 failed to start
 ---
 seen: { node-2: no route to host }
 command: apply

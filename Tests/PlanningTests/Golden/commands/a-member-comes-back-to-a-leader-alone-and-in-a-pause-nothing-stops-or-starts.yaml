@@ -2,7 +2,7 @@ seen: { node-1 node-2 node-3: stopped }
 command: maintain node-2 --done
 plan: |
   blocked: crm: nobody leads; expected a leader that these members can follow. To do: Start the whole cluster: matriarch start.
-  alarm: nobody can write, as no member says that it leads
+  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
   alarm: postgres-1 does not run: its container is exited
   alarm: postgres-2 does not run: its container is exited
   alarm: postgres-3 does not run: its container is exited
@@ -22,7 +22,7 @@ plan: |
   [1,2,3] -> #7 start:haproxy@node-1, its container is stopped
   [1,2,3] -> #8 start:haproxy@node-2, its container is stopped
   [1,2,3] -> #9 start:haproxy@node-3, its container is stopped
-  alarm: nobody can write, as no member says that it leads
+  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
 ---
 applied: {}
 seen: { postgres-1: { isPaused: true } }

@@ -10,3 +10,4 @@ status: |
 
   etcd        3 of 3 votes
   haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  backups     none in the manifest; see docs/backups.md

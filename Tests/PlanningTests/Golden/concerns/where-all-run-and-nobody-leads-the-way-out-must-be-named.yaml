@@ -9,4 +9,5 @@ status: |
 
   etcd        3 of 3 votes
   haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  backups     none in the manifest; see docs/backups.md
   next        wait half a minute, as Patroni elects a leader by itself. If nobody leads then: matriarch recover --dry-run

@@ -1,4 +1,4 @@
 seen: { etcd-1 etcd-2 etcd-3: lost }
 only: [blocked]
 plan: |
-  blocked: postgres-1: leads, but the project has no etcd; expected the etcd that the members use, declared in etcd.members. To do: Matriarch cannot adopt an etcd outside the project. In a new etcd the members would not find their cluster. Move etcd into the project first, then try again.
+  blocked: postgres-1: leads, but the project has no etcd; expected the etcd that the members use, declared in etcd.members. To do: In a new etcd the members would not find their cluster. If theirs is outside of the project, name it in place of image and members: etcd: { endpoints: [HOST:PORT] }.

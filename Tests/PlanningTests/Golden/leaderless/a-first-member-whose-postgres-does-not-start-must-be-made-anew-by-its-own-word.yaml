@@ -4,7 +4,7 @@ seen: { postgres-1: running }
 seen: { postgres-1: { role: undetermined, state: start failed, view: {} } }
 only: ["recreate:postgres-1"]
 plan: |
-  [] -> #1 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it is start failed, and nobody leads
+  [] -> #1 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it failed to start, and nobody leads
 details: |
   recreate:postgres-1
     does container recreate node=node-1 role=postgres service=postgres-1

@@ -8,9 +8,9 @@ seen:
   postgres-1: { role: replica, state: start failed, view: { members: [] } }
 plan: |
   [] -> #1 configure, configuration.postgresql.parameters.wal_buffers "900GB" → "16MB"
-  note: postgres-1: it is start failed, and nobody leads; Matriarch does not touch it
+  note: postgres-1: it failed to start, and nobody leads; Matriarch does not touch it
   alarm: nobody can write, as no member says that it leads
-  alarm: postgres-1 is start failed, and nobody leads
+  alarm: postgres-1 failed to start, and nobody leads
 details: |
   configure
     does patroni configure configuration={"postgresql":{"parameters":{"wal_buffers":"16MB"}}}
@@ -23,7 +23,7 @@ details: |
   configure
     does patroni configure configuration={"postgresql":{"parameters":{"wal_buffers":"16MB"}}}
     if settled_or_down: wait("no member\'s view of the cluster could be read, so there may be a leader")
-    until member_healthy member=postgres-1: wait("postgres-1 is start failed, and nobody leads")
+    until member_healthy member=postgres-1: wait("postgres-1 failed to start, and nobody leads")
 ---
 # Whoever starts may come to lead; whoever leads settles it.
 later: { postgres-1: { state: starting, view: { members: [] } } }

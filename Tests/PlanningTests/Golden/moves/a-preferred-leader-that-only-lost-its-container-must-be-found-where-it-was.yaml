@@ -12,3 +12,6 @@ plan: |
   [6] -> #7 recreate:haproxy@node-1, writePause, ports 5000:5000 → 6000:6000
   [7] -> #8 recreate:haproxy@node-2, writePause, ports 5000:5000 → 6000:6000
   [8] -> #9 recreate:haproxy@node-3, writePause, ports 5000:5000 → 6000:6000
+  note: haproxy on node-1 closes its port 5000: whoever uses it needs another one
+  note: haproxy on node-2 closes its port 5000: whoever uses it needs another one
+  note: haproxy on node-3 closes its port 5000: whoever uses it needs another one

@@ -14,6 +14,7 @@ status: |
 
   etcd        3 of 3 votes
   haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  backups     none in the manifest; see docs/backups.md
   next        let postgres-3 on node-3 lead: matriarch switchover --to postgres-3 --accept archive-gap
               make room on node-1, or give it a larger disk
               make room on node-2, or give it a larger disk

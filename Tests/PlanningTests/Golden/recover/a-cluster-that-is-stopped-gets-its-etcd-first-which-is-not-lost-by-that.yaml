@@ -11,7 +11,7 @@ plan: |
   [7] -> #8 check:postgres-2, the others follow it only if it has what it was chosen by
   [8] -> #9 start:postgres-1, it follows postgres-2
   [8] -> #10 start:postgres-3, it follows postgres-2
-  alarm: nobody can write, as no member says that it leads
+  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
   alarm: haproxy on node-1 is exited
   alarm: haproxy on node-2 is exited
   alarm: haproxy on node-3 is exited

@@ -53,5 +53,6 @@ status: |
 
   etcd        3 of 3 votes
   haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  backups     none in the manifest; see docs/backups.md
   next        see what each has, and choose: matriarch recover --dry-run
               crm: more than one member says that it leads: postgres-1, postgres-2. Run matriarch recover: it shows what each has, and you choose. Without that, Patroni deletes rows of one of them.

@@ -10,4 +10,4 @@ plan: |
 ---
 seen: { postgres-2: { timeline: 1, state: start failed } }
 plan: |
-  [] -> #1 reinitialize:postgres-2, dataLoss, hazard data-loss, it is start failed; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-2, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's

@@ -18,4 +18,4 @@ plan: |
 # Postgres cannot start from it: that is no copy. The lab's wrecked replica is such a one.
 seen: { postgres-3: { state: start failed } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is start failed; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's

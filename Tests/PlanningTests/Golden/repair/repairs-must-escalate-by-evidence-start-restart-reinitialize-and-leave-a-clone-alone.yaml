@@ -29,11 +29,11 @@ plan: |
 ---
 seen: { postgres-3: { state: start failed } }
 plan: |
-  [] -> #1 restart:postgres-3, replicaRestart, it is start failed
+  [] -> #1 restart:postgres-3, replicaRestart, it failed to start
 ---
 seen: { postgres-3: { state: restart failed } }
 plan: |
-  [] -> #1 restart:postgres-3, replicaRestart, it is restart failed
+  [] -> #1 restart:postgres-3, replicaRestart, it failed to restart
 ---
 seen: { postgres-3: { state: stopped } }
 plan: |
@@ -51,7 +51,7 @@ plan: |
 ---
 seen: { postgres-3: { state: start failed, systemIdentifier: null } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is start failed; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
 ---
 seen: { postgres-3: { state: creating replica, container: { startedAt: 100 } } }
 plan: |

@@ -13,8 +13,8 @@ concerns: |
 # The first has to stream before the second is touched.
 seen: { postgres-2 postgres-3: { state: start failed } }
 plan: |
-  [] -> #1 reinitialize:postgres-2, dataLoss, hazard data-loss, it is start failed; its data is replaced by a copy of the leader's
-  [1] -> #2 reinitialize:postgres-3, dataLoss, hazard data-loss, it is start failed; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-2, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
+  [1] -> #2 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
 details: |
   reinitialize:postgres-2
     does patroni reinitialize member=postgres-2

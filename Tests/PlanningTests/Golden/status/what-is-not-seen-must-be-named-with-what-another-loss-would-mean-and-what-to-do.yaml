@@ -10,6 +10,7 @@ status: |
   etcd        2 of 3 votes; another loss may stop writes
   haproxy     node-1, node-2: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
               node-3: did not answer
+  backups     none in the manifest; see docs/backups.md
   next        make node-3 reachable; most changes wait for that
 concerns: |
   exit 1

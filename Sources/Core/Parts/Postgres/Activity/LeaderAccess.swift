@@ -123,10 +123,15 @@ extension Draft {
     /// Refuses where the member tried in vain: its data would be gone, and no copy come.
     func canCopyLeader(_ member: MemberName) -> Bool {
         guard let reason = situation.health.whyItCannotCopy(member) else { return true }
+        let cure = situation.health[member].activity?.refusedUser.map {
+            "First " + TestRow.passwordAgain(for: $0) + ". Then"
+        }
         block(
             member, seen: reason,
             expected: "that it can copy the leader, over two replication connections",
-            remedy: "Repair that first, then try again. Until then the member keeps its data.")
+            remedy:
+                "\(cure ?? "Repair that first, then") try again. Until then the member keeps its data."
+        )
         return false
     }
 }

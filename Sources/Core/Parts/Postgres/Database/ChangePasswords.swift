@@ -6,11 +6,13 @@ struct ChangePasswords: Action.Task {
         case superuser = "PGPASSWORD_SUPERUSER"
         case replication = "PGPASSWORD_STANDBY"
 
-        /// As Spilo has it, and `validate` lets nobody change it.
-        var name: String {
+        /// In the notes on servers, whatever the role is called.
+        var key: String { name(in: .standard) }
+
+        func name(in postgres: Postgres) -> String {
             switch self {
             case .superuser: "postgres"
-            case .replication: "standby"
+            case .replication: postgres.replicationUser
             }
         }
 
@@ -27,11 +29,11 @@ struct ChangePasswords: Action.Task {
     var json: JSONValue {
         .term(
             "database", verb: "change_passwords",
-            ["users": .array(users.map { .string($0.name) })])
+            ["users": .array(users.map { .string($0.key) })])
     }
 
     func traits(in topology: Topology) -> Traits {
-        let names = users.map(\.name).joined(separator: " and ")
+        let names = users.map { $0.name(in: topology.desired.postgres) }.joined(separator: " and ")
         return Traits(
             reads: topology.everywhere.union([.patroni]),
             words: Words(.change, "passwords", "change those of \(names)"))
@@ -47,7 +49,8 @@ struct ChangePasswords: Action.Task {
         for user in users {
             guard let password = passwords[user]?.reveal() else { continue }
             sql += Verifier.statement(
-                Secret(password), for: user.name, in: facts.topology.desired.name)
+                Secret(password), for: user.name(in: facts.topology.desired.postgres),
+                in: facts.topology.desired.name)
             logins["\(user)"] = .object(["password": .string(password)])
         }
         let told = JSONValue.object(["logins": .object(logins)]).canonicalText
@@ -74,7 +77,7 @@ struct ChangePasswords: Action.Task {
     }
 
     static func record(_ blueprint: Blueprint) throws(MissingFact) -> FileSpec {
-        let passwords = try passwords(blueprint).map { ($0.key.name, $0.value.reveal()) }
+        let passwords = try passwords(blueprint).map { ($0.key.key, $0.value.reveal()) }
         return GivenPasswords.note.file(
             GivenPasswords(passwords: Dictionary(uniqueKeysWithValues: passwords)))
     }
@@ -84,7 +87,7 @@ struct ChangePasswords: Action.Task {
         var found: [User: Secret] = [:]
         for user in User.allCases {
             guard case .known(let text)? = spec?.environment[user.rawValue] else {
-                throw MissingFact("the password of \(user.name) was withheld")
+                throw MissingFact("the password of \(user.key) was withheld")
             }
             found[user] = Secret(text.reveal())
         }

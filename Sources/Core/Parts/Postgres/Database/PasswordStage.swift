@@ -59,7 +59,7 @@ struct PasswordStage: Stage {
         for node in situation.desired.nodes {
             let record = GivenPasswords.note.content(on: situation.node(node.name))
             for (user, password) in wanted {
-                guard let known = record?.passwords[user.name] else { continue }
+                guard let known = record?.passwords[user.key] else { continue }
                 votes[user, default: 0] += known == password.reveal() ? 1 : -1
             }
         }

@@ -3,6 +3,7 @@
 #   MEMBER ITS_IMAGE IS_OLD NAME IMAGE IS_OLD   an old one sorts by USE_OLD_LOCALES
 sorting() {
   docker run --rm --network none --entrypoint sh -e "USE_OLD_LOCALES=$2" "$1" -c '
+    [ ! -e /a.tar.xz ] || tar -xpJf /a.tar.xz -C / > /dev/null 2>&1
     if [ "$USE_OLD_LOCALES" = true ] && [ -e /usr/lib/locale/locale-archive.18 ]
     then echo glibc 2.27
     else ldd --version 2> /dev/null | sed -n "1s/.* /glibc /p"

@@ -11,6 +11,7 @@ extension Builder {
                 ?? standard.superuserSecret,
             replicationSecret: view["users"]["replication"].text.map { SecretName($0) }
                 ?? standard.replicationSecret,
+            replicationUser: view["replicationUser"].text ?? standard.replicationUser,
             memberPrefix: view["memberPrefix"].text ?? standard.memberPrefix,
             environment: view.environment, resources: view.resources, volumes: view.volumes,
             dataPath: view["dataPath"].text, walPath: view["walPath"].text,

@@ -98,6 +98,9 @@ package enum MemberState: Hashable, Sendable {
     var phrase: String {
         switch self {
         case .unknown: "is too slow to answer its Patroni"
+        case .startFailed: "failed to start"
+        case .restartFailed: "failed to restart"
+        case .stopFailed: "failed to stop"
         case .other(let word): "is in the state “\(word)”, which Matriarch does not know"
         default: "is \(word)"
         }

@@ -1,9 +1,11 @@
 extension ContainerBuilder {
     /// One Spilo container a member.
     mutating func addMembers() {
-        let endpoints = desired.etcd.members
-            .map { EtcdAddress(of: $0, in: desired, node: nodes[$0.node]).client.authority }
-            .map { "'\($0)'" }.joined(separator: ",")
+        let own = desired.etcd.members.map {
+            EtcdAddress(of: $0, in: desired, node: nodes[$0.node]).client
+        }
+        let endpoints = (own + desired.etcd.endpoints).map { "'\($0.authority)'" }
+            .joined(separator: ",")
         for member in topology.members { add(postgres(member, etcd: endpoints)) }
     }
 
@@ -25,7 +27,7 @@ extension ContainerBuilder {
             "ETCD3_HOSTS": DeclaredText(etcd),
             "SPILO_CONFIGURATION": spiloConfiguration(of: member, environment),
             "PGUSER_SUPERUSER": DeclaredText("postgres"),
-            "PGUSER_STANDBY": DeclaredText("standby"),
+            "PGUSER_STANDBY": DeclaredText(postgres.replicationUser),
             "PGPASSWORD_SUPERUSER": password(postgres.superuserSecret, for: "the superuser"),
             "PGPASSWORD_STANDBY": password(postgres.replicationSecret, for: "replication"),
         ]) { $1 }
@@ -62,6 +64,8 @@ extension ContainerBuilder {
         if (member.pin?.resources ?? postgres.resources).sharedMemory == nil {
             fields.insert("sharedMemory")
         }
+        // That it is the same etcd, `IdentityStage` sees to.
+        if desired.etcd.isOfOthers { fields.insert("environment.ETCD3_HOSTS") }
         let declared = postgres.environment(of: member.pin)
         for key in ["SPILO_PROVIDER", PlainConnections.variable, "PGVERSION"]
         where declared[key] == nil { fields.insert("environment.\(key)") }

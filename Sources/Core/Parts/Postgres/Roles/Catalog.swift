@@ -52,14 +52,18 @@ package struct Catalog: Hashable, Sendable {
     /// Those that some role reads or writes.
     var sharedDatabases: Set<String> { Set(groups.compactMap(Self.database)) }
 
-    /// Spilo, Supabase and parts see to these roles.
-    static func keeper(of role: String, hasSupabase: Bool) -> String? {
-        if role.hasPrefix("pg_") || ["public", "none"].contains(role) { return "PostgreSQL" }
-        if ["postgres", "standby", "admin", "cron_admin", "robot_zmon", "zalandos"].contains(role) {
-            return "Spilo"
+    /// Who sees to roles that no manifest declares.
+    enum Keeper: String {
+        case postgres = "PostgreSQL", spilo = "Spilo", part = "Matriarch", supabase = "Supabase"
+    }
+
+    static func keeper(of role: String, replicas: String, hasSupabase: Bool) -> Keeper? {
+        if role.hasPrefix("pg_") || ["public", "none"].contains(role) { return .postgres }
+        if ["postgres", replicas, "admin", "cron_admin", "robot_zmon", "zalandos"].contains(role) {
+            return .spilo
         }
-        if Components.known.contains(where: { $0.roles[role] != nil }) { return "Matriarch" }
-        return hasSupabase && DatabaseText.roleNames.contains(role) ? "Supabase" : nil
+        if Components.known.contains(where: { $0.roles[role] != nil }) { return .part }
+        return hasSupabase && DatabaseText.roleNames.contains(role) ? .supabase : nil
     }
 }
 

@@ -19,11 +19,22 @@ extension Checks {
             named.append(("postgres.databases.\(name).owner", view["owner"]))
         }
         let hasSupabase = desired.hasSupabase
+        let replicas = root["postgres"]["replicationUser"]
+        if let name = replicas.text,
+            let keeper = Catalog.keeper(of: name, replicas: "", hasSupabase: hasSupabase)
+        {
+            error(
+                replicas.mark, "the role \(name) is \(keeper.rawValue)'s own, and not for replicas",
+                hint: "choose another name")
+        }
         for (name, view) in root["postgres"]["roles"].entries {
             let path = "postgres.roles.\(name)"
-            if let keeper = Catalog.keeper(of: name, hasSupabase: hasSupabase) {
+            if let keeper = Catalog.keeper(
+                of: name, replicas: desired.postgres.replicationUser, hasSupabase: hasSupabase)
+            {
                 error(
-                    view.keyMark, "the role \(name) is \(keeper)'s own, and can't be declared",
+                    view.keyMark,
+                    "the role \(name) is \(keeper.rawValue)'s own, and can't be declared",
                     hint: "choose another name")
             }
             named += view["memberOf"].items.map { ("\(path).memberOf", $0) }

@@ -1,8 +1,8 @@
 extension CatalogStage {
     /// What left the manifest, and what it drops.
     func takeAway() {
+        refuseToOpen()
         guard let seen = seen?.value else { return }
-        refuseToOpen(seen)
         let missing =
             declared.droppedRoles.filter { seen.roles[$0] == nil }.map { "role \($0)" }
             + declared.droppedDatabases.filter { seen.databases[$0] == nil }.map {
@@ -70,22 +70,23 @@ extension CatalogStage {
         return nil
     }
 
-    /// Whoever deletes a role's line wants it to have less access, not more.
-    private func refuseToOpen(_ seen: ObservedCatalog) {
-        let leader = situation.health.leader.flatMap(situation.container)
-        let settings = leader?.environment["SPILO_CONFIGURATION"]?.reveal()
-            .flatMap { JSONValue(spiloConfiguration: $0) }
-        let lines = (settings?["postgresql"]?["pg_hba"]?.array ?? []).compactMap(\.string)
-        let left = Set(RoleRules.roles(in: lines, of: situation.desired).keys)
-            .subtracting(declared.roles.keys).subtracting(declared.droppedRoles)
-        for name in left.sorted() where seen.roles[name]?.login == true {
+    /// Whoever deletes or drops a role wants it to have less access, not more. Its rules end before any drop.
+    private func refuseToOpen() {
+        let lines = situation.live.keys.compactMap(situation.container).map { member in
+            let text = member.environment["SPILO_CONFIGURATION"]?.reveal() ?? ""
+            let settings = text.holds(RoleRules.end) ? JSONValue(spiloConfiguration: text) : nil
+            return (settings?["postgresql"]?["pg_hba"]?.array ?? []).compactMap(\.string)
+        }
+        let left = Set(Set(lines).flatMap { RoleRules.roles(in: $0, of: situation.desired).keys })
+            .subtracting(declared.roles.keys)
+        // Of one that nobody could ask about, the worst is assumed.
+        for name in left.sorted() where seen?.value.map({ $0.roles[name]?.login == true }) ?? true {
             draft.block(
-                "role \(name)",
-                seen: "it left the manifest, and could log in without its from and tls",
+                "role \(name)", seen: "its from and tls would end while it may still log in",
                 expected: "that it gets no more access by that",
                 remedy:
-                    "Write \(name): drop, or \(name): { login: false }. To lift its rules, write \(name): {} and apply."
-            )
+                    "First write \(name): { login: false }, and apply. To lift its rules and keep its login,"
+                    + " write \(name): {} and apply.")
         }
     }
 }

@@ -167,8 +167,10 @@ struct CatalogStage: Stage {
             && Catalog.database(of: name) == nil
         {
             // This plan may make these.
-            let keeper = Catalog.keeper(of: name, hasSupabase: situation.desired.hasSupabase)
-            guard keeper == nil || keeper != "Supabase" && seen.available != nil else { continue }
+            let keeper = Catalog.keeper(
+                of: name, replicas: situation.desired.postgres.replicationUser,
+                hasSupabase: situation.desired.hasSupabase)
+            guard keeper == nil || keeper != .supabase && seen.available != nil else { continue }
             draft.block(
                 "role \(name)", seen: "it is named as an owner or in memberOf, and does not exist",
                 expected: "a role that is there, or declared",

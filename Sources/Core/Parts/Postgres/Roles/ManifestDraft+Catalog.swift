@@ -16,7 +16,7 @@ extension ManifestDraft {
         let lines = places.first.flatMap { settings(of: $0)["postgresql"]?["pg_hba"]?.array } ?? []
         let rules = RoleRules.roles(in: lines.compactMap(\.string), of: known)
         let names = Set(seen.roles.keys).union(rules.keys).sorted().filter {
-            Catalog.keeper(of: $0, hasSupabase: hasSupabase) == nil
+            Catalog.keeper(of: $0, replicas: replicationUser, hasSupabase: hasSupabase) == nil
                 && Catalog.database(of: $0) == nil
         }
         let isNamed = TextRule.roleName.isMet
@@ -27,6 +27,12 @@ extension ManifestDraft {
             note(
                 "no manifest can have these names of roles or databases, which stay as they are:"
                     + " \(odd.abridged)", at: ["postgres"])
+        }
+        for name in ["admin", "cron_admin", "robot_zmon", "zalandos"]
+        where seen.roles[name]?.login == true {
+            note(
+                "Spilo takes the login from \(name) at each switchover: give its applications another role",
+                at: ["postgres"])
         }
         let roles = names.filter(isNamed).map { Self.role($0, seen, rules[$0]) }
         if names.contains(where: { seen.roles[$0]?.login == true }) {

@@ -57,6 +57,15 @@ struct ColdStart {
     /// - Parameter system: whose data it has, where that is another one's.
     mutating func lead(_ first: PlacedMember, of system: String? = nil, because cause: String) {
         let name = first.name
+        let (desired, observed) = (draft.situation.desired, draft.situation.observed)
+        if desired.etcd.isOfOthers, Rules.etcdMembers(observed) == nil {
+            draft.block(
+                "etcd", seen: "it does not answer Matriarch",
+                expected: "an etcd in which \(name) can be made the leader",
+                remedy: desired.hasClosedEtcd
+                    ? "Matriarch has no login for it. Restore a copy beside the cluster, or use"
+                        + " patronictl." : "Repair it first: Matriarch does not keep it.")
+        }
         run(
             "forget-leaders", ForgetLeaders(system: system),
             because: [.topology("\(name) is to lead, whoever led before")], limit: nil)

@@ -149,7 +149,7 @@ extension DataCopy {
                 exec docker exec \(id) sh -c "$program" "$@"
             fi
             exec docker run --rm --network none \(SetDataAside.placeOfData(in: id)) --volumes-from \(id):ro --entrypoint sh \
-            "$(docker inspect -f '{{.Image}}' \(id))" -c "$program" "$@"
+            \(SetDataAside.image(of: id)) -c \(ShellWord.quoted(SetDataAside.unpacking))"$program" "$@"
 
             """
     }

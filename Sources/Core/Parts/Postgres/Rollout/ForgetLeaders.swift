@@ -5,6 +5,9 @@ struct ForgetLeaders: Action.Task {
     /// that has no data yet would make an empty database.
     var system: String?
 
+    /// Below the cluster's place in etcd.
+    static let keys = "leader status sync failover history failsafe optime/leader"
+
     var json: JSONValue {
         .term("patroni", verb: "forget_leaders", ["system": system.map { .string($0) }])
     }
@@ -16,6 +19,9 @@ struct ForgetLeaders: Action.Task {
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {
+        guard !facts.topology.desired.etcd.isOfOthers else {
+            return [try effect(onOthersEtcd: facts)]
+        }
         let cluster = facts.topology.desired.name
         let witness = try facts.witness()
         let script = """
@@ -29,7 +35,7 @@ struct ForgetLeaders: Action.Task {
                 printf %s "$configuration" | sed 's/"pause": *true/"pause":false/' |
                   etcd put "$place/config" > /dev/null ;;
             esac
-            for key in leader status sync failover history failsafe optime/leader; do
+            for key in \(Self.keys); do
               etcd del "$place/$key" < /dev/null > /dev/null
             done
             etcd del --prefix "$place/members/" < /dev/null > /dev/null

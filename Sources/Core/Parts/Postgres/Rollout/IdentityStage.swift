@@ -26,9 +26,9 @@ struct IdentityStage: Stage {
             draft.block(
                 leader, seen: "leads, but the project has no etcd",
                 expected: "the etcd that the members use, declared in etcd.members",
-                remedy: "Matriarch cannot adopt an etcd outside the project. In a new etcd the"
-                    + " members would not find their cluster. Move etcd into the project first,"
-                    + " then try again.")
+                remedy: "In a new etcd the members would not find their cluster. If theirs is"
+                    + " outside of the project, name it in place of image and members: etcd: {"
+                    + " endpoints: [HOST:PORT] }.")
         }
     }
 
@@ -104,7 +104,7 @@ struct IdentityStage: Stage {
                 remedy: "Manage the cluster without Matriarch until all members use etcd's v3 API"
                     + " (ETCD3_HOSTS). If Matriarch recreated them one by one now, they would not"
                     + " find each other.")
-        case .plain(let text) where !isOurEtcd(text.reveal()):
+        case .plain(let text) where !isOurEtcd(text.reveal(), of: name, container):
             draft.block(
                 name, seen: "runs with \(key) \(text.reveal())",
                 expected: "a server of the etcd that the manifest declares",
@@ -117,7 +117,15 @@ struct IdentityStage: Stage {
 
     /// Whether one of the hosts is a declared or listed etcd member, a server of the manifest, or a
     /// container of etcd.
-    private func isOurEtcd(_ text: String) -> Bool {
+    private func isOurEtcd(
+        _ text: String, of name: MemberName, _ container: ObservedContainer
+    ) -> Bool {
+        let endpoints = situation.desired.etcd.endpoints
+        if !endpoints.isEmpty {
+            let node = situation.live[name].flatMap { situation.desired.node($0.node) }
+            return node.flatMap(container.etcdEndpoints)?.contains(where: endpoints.contains)
+                == true
+        }
         var known: Set<String> = ["localhost", "127.0.0.1"]
         known.formUnion(situation.desired.etcd.members.map(\.name.rawValue))
         for node in situation.desired.nodes {
@@ -138,25 +146,34 @@ struct IdentityStage: Stage {
 
     /// Of `http://[fd00::1]:2380` and `etcd-1:2379`.
     private static func host(_ endpoint: String) -> String {
-        let start = endpoint.firstRange(of: "://")?.upperBound ?? endpoint.startIndex
-        let authority = endpoint[start...].prefix { $0 != "/" }
-        let end = authority.lastIndex(of: ":") ?? authority.endIndex
-        return authority[..<end].filter { $0 != "[" && $0 != "]" }
+        Endpoint(written: endpoint, orPort: ContainerPort.etcdClient)?.host ?? endpoint
     }
 
     // MARK: - Users
 
     static let knownUsers =
-        "Matriarch knows Postgres' users postgres and standby alone, and cannot keep this cluster yet"
+        "Matriarch needs the superuser postgres, and one user for all replicas. Make a new cluster"
+        + " by matriarch init, and bring the data there by pg_dump and matriarch backup load"
 
     /// The next container would have users that the database lacks. Nor can members get them one by one: Spilo
     /// writes them into each one's rules of access, so a leader with one name lets in no replica with another.
     func refuseUsers() {
         for name in situation.live.keys.sorted() {
-            guard let user = situation.container(of: name)?.otherUser else { continue }
+            var postgres = situation.desired.postgres
+            guard let container = situation.container(of: name),
+                let user = container.otherUser(than: postgres)
+            else { continue }
+            let expected = "the users postgres and \(postgres.replicationUser)"
+            postgres.replicationUser =
+                container.variable("PGUSER_STANDBY")?.reveal() ?? Postgres.standard.replicationUser
+            let isNamed =
+                container.otherUser(than: postgres) == nil
+                && TextRule.roleName.isMet(by: postgres.replicationUser)
             draft.block(
-                name, seen: "runs with \(user)", expected: "the users postgres and standby",
-                remedy: "\(Self.knownUsers). Leave it as it is.")
+                name, seen: "runs with \(user)", expected: expected,
+                remedy: isNamed
+                    ? "Write replicationUser: \(postgres.replicationUser) under postgres. A running"
+                        + " cluster keeps its user." : "\(Self.knownUsers).")
         }
     }
 
@@ -231,10 +248,14 @@ struct IdentityStage: Stage {
 }
 
 extension ObservedContainer {
-    /// `PGUSER_STANDBY replicator`; `nil`: it has the users that every member of ours has.
-    var otherUser: String? {
-        for (key, usual) in [("PGUSER_SUPERUSER", "postgres"), ("PGUSER_STANDBY", "standby")] {
-            if let shown = variable(key), !shown.matches(usual) { return shown.words(for: key) }
+    /// `PGUSER_STANDBY replicator`; `nil`: it has the users that the manifest gives every member, or does not tell.
+    func otherUser(than postgres: Postgres) -> String? {
+        for (key, usual, wanted) in [
+            ("PGUSER_SUPERUSER", "postgres", "postgres"),
+            ("PGUSER_STANDBY", Postgres.standard.replicationUser, postgres.replicationUser),
+        ] where variable(key) != nil || !hidesVariables {
+            let shown = variable(key) ?? ObservedText(usual)
+            if !shown.matches(wanted) { return shown.words(for: key) }
         }
         return nil
     }

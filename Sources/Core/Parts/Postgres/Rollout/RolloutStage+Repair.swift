@@ -182,7 +182,7 @@ extension Situation {
 
     /// Whether a member has not reached etcd since before every container of it started.
     func missesNewEtcd(_ name: MemberName) -> Bool {
-        guard let silence = health[name].silence else { return false }
+        guard let silence = health[name].silence, !desired.etcd.isOfOthers else { return false }
         return desired.etcd.members.allSatisfy { member in
             let node = node(member.node)
             return node?.container(member.name.service)?

@@ -63,9 +63,16 @@ package struct SetDataAside: Action.Task {
     ) -> String {
         """
         docker run --rm \(options) \(placeOfData(in: id)) --volumes-from \(id) --entrypoint sh \
-        "$(docker inspect -f '{{.Image}}' \(id))" -c \(ShellWord.quoted(program)) sh \(words)
+        \(image(of: id)) -c \(ShellWord.quoted(program)) sh \(words)
 
         """
+    }
+
+    /// For docker: a container's image. Once its tag has moved, docker may know it by that name alone.
+    /// - Parameter id: of the container, as a word of the shell.
+    static func image(of id: String) -> String {
+        "\"$(docker image inspect -f '{{.Id}}' \"$(docker inspect -f '{{.Image}}' \(id))\" 2> /dev/null |"
+            + " grep . || docker inspect -f '{{.Config.Image}}' \(id))\""
     }
 
     /// For docker: where a member made by hand may have its data, its image does not know.

@@ -15,18 +15,20 @@ extension Checks {
                 expected: "the rule: local all all trust")
         }
         // A cluster runs without it.
-        if !rules.letIn("standby", to: ["replication"], from: .socket) {
+        if !rules.letIn(desired.postgres.replicationUser, to: ["replication"], from: .socket) {
             warn(
                 list.keyMark,
                 "\(path) does not let Patroni replicate through the local socket. So it cannot"
                     + " notice a replica whose data has diverged, and readers get wrong rows",
-                hint: "add the rule: local replication standby trust")
+                hint: "add the rule: local replication \(desired.postgres.replicationUser) trust")
         }
         if !rules.letReplicasIn, (root["postgres"]["replicas"].int ?? 0) > 0 {
             error(
                 list.keyMark, "\(path) does not let replicas connect",
                 expected: "a rule for the database `replication`",
-                hint: "such as: host replication standby all scram-sha-256")
+                hint:
+                    "such as: host replication \(desired.postgres.replicationUser) all scram-sha-256"
+            )
         } else {
             accessFromServers(rules, list.keyMark, path)
         }
@@ -44,11 +46,12 @@ extension Checks {
         }
         let members = desired.nodes.filter { desired.mayHoldMembers($0.name) }
         if (root["postgres"]["replicas"].int ?? 0) > 0,
-            let addresses = refused(members, "standby", ["replication"])
+            let addresses = refused(members, desired.postgres.replicationUser, ["replication"])
         {
             warn(
                 mark, "\(path) does not let replicas connect from \(addresses)",
-                hint: "a rule for the servers' network, such as: host replication standby"
+                hint:
+                    "a rule for the servers' network, such as: host replication \(desired.postgres.replicationUser)"
                     + " 10.0.0.0/24 scram-sha-256")
         }
         let proxies = desired.nodes.filter { desired.haproxy?.nodes.contains($0.name) == true }

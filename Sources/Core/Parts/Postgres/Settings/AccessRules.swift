@@ -98,6 +98,7 @@ extension Draft {
     /// there. Only a look at the server tells which.
     func findLockedOut() {
         guard let rules = AccessRules(of: situation.desired) else { return }
+        let user = situation.desired.postgres.replicationUser
         var isTold = false
         for node in situation.desired.nodes.map(\.name) {
             let members = situation.live.values.filter { $0.node == node }.map(\.name).sorted()
@@ -105,11 +106,11 @@ extension Draft {
             else { continue }
             let origin = AccessRules.Origin.server(address, isOwn: true)
             let seen = "pg_hba has no rule for docker's network on \(node), which has \(address)"
-            if members.count > 1, !rules.letIn("standby", to: ["replication"], from: origin) {
+            if members.count > 1, !rules.letIn(user, to: ["replication"], from: origin) {
                 block(
                     members.map(\.rawValue).joined(separator: ", "), seen: seen,
                     expected: "that they can replicate from each other, on the same server",
-                    remedy: "Add the rule: host replication standby samenet scram-sha-256")
+                    remedy: "Add the rule: host replication \(user) samenet scram-sha-256")
             }
             guard !isTold, situation.desired.haproxy?.nodes.contains(node) == true,
                 !rules.letIn(nil, to: nil, from: origin)

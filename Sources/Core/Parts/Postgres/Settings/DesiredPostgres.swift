@@ -11,6 +11,8 @@ package struct Postgres: Hashable, Sendable {
     /// Names the secrets of Spilo's users that log in: keys `superuser`, `replication`.
     package var superuserSecret: SecretName = "superuser"
     package var replicationSecret: SecretName = "replication"
+    /// As whom replicas log in. It never changes once there is data.
+    package var replicationUser = "standby"
     /// Name prefix of members that are not pinned: `postgres` makes `postgres-4`.
     package var memberPrefix: String = "postgres"
     package var environment: [String: Template] = [:]

@@ -11,11 +11,19 @@ extension ManifestDraft {
             tags: tags(of: places))
         let ports = ports(of: places)
         let main = database()
+        for place in places
+        where place.container.hasDataInside(.postgres(MemberName(place.address.service.rawValue))) {
+            note(
+                "the data of \(place.address) is in no volume: whoever makes its container anew deletes it",
+                at: keys(of: place))
+        }
 
         let fields =
             [
                 .init("image", common.image), .init("database", main),
                 .init("replicas", max(0, places.count - 1)),
+                replicationUser == Postgres.standard.replicationUser
+                    ? nil : .init("replicationUser", replicationUser),
                 prefix(of: known.postgres.members.map(\.name)).map { .init("memberPrefix", $0) },
                 .init(
                     "members",
@@ -34,6 +42,13 @@ extension ManifestDraft {
                 .init("tags", optional: common.tags), configuration(), localSettings(of: places),
             ] as [ManifestTree.Field?]
         return .init("postgres", (fields + catalogBlocks(main: main, places)).compactMap(\.self))
+    }
+
+    /// As the first member has it that tells.
+    var replicationUser: String {
+        members.sorted { $0.key < $1.key }.lazy
+            .compactMap { $0.value.container.variable("PGUSER_STANDBY")?.reveal() }.first
+            ?? Postgres.standard.replicationUser
     }
 
     /// What a member need not say of itself.
@@ -109,7 +124,7 @@ extension ManifestDraft {
     private static let implied: Set = [
         "SCOPE", "PATRONI_SCOPE", "SPILO_CONFIGURATION", "ETCD3_HOSTS", "PGVERSION",
         "PGPASSWORD_SUPERUSER", "PGPASSWORD_STANDBY", "RESTAPI_CONNECT_ADDRESS",
-        "PG_CONNECT_ADDRESS",
+        "PG_CONNECT_ADDRESS", "PGUSER_STANDBY", "PGPORT", "APIPORT",
     ]
 
     /// As they are published. A manifest names both or none, and whoever has one keeps it.

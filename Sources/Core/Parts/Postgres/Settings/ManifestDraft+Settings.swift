@@ -93,6 +93,8 @@ extension ManifestDraft {
             for block in ["restapi", "postgresql"] {
                 guard var inner = fields[block]?.object else { continue }
                 inner["connect_address"] = nil
+                // Its next container publishes that port.
+                if place.container.isOnServersNetwork { inner["listen"] = nil }
                 // Its password is a secret of its own.
                 if let login = inner["authentication"], block == "restapi" {
                     inner["authentication"] = login["username"].map { .object(["username": $0]) }

@@ -38,6 +38,9 @@ extension ManifestShape {
                             "admin", .text(.secretName), isDeprecated: true,
                             "Not needed: Spilo's admin user cannot log in since Patroni 4."),
                     ])), "The secrets that hold the passwords of the superuser and of replication."),
+            Key(
+                "replicationUser", .text(.roleName), default: Postgres.standard.replicationUser,
+                "As whom replicas log in. A running cluster keeps the one that it has."),
             Key("environment", environment, "Further variables of every member."),
             Key("resources", resources, "Limits of every member."),
             Key(

@@ -93,7 +93,13 @@ struct ParameterUnit {
         let digits = text.prefix { "+-.0123456789".contains($0) }
         let unit = text.dropFirst(digits.count).drop { $0 == " " }
         guard let number = Double(digits) else { return nil }
-        return (unit.isEmpty ? size : names[String(unit)]).map { number * $0 }
+        guard !unit.isEmpty else { return number * size }
+        guard let factor = names[String(unit)] else { return nil }
+        // Postgres rounds to whole ones of the next smaller unit.
+        guard let smaller = names.values.filter({ $0 < factor }).max() else {
+            return number * factor
+        }
+        return (number * factor / smaller).rounded(.toNearestOrEven) * smaller
     }
 
     private static let bytes = [

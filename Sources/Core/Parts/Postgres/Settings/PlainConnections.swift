@@ -24,13 +24,15 @@ enum PlainConnections {
     /// Spilo's own rules of access, but for who may connect without TLS.
     ///
     /// - Parameter people: the role whose members log in by a token, where there is one.
-    fileprivate static func rules(for networks: [String], people: String?) -> [String] {
+    fileprivate static func rules(for networks: [String], people: String?, replicas: String)
+        -> [String]
+    {
         func host(_ kind: String, _ place: String) -> [String] {
             (people.map { ["hostssl all +\($0) \(place) pam"] } ?? [])
                 + ["\(kind) all all \(place) md5"]
         }
         return ["local all all trust"] + host("host", "127.0.0.1/32") + host("host", "::1/128")
-            + ["local replication standby trust", "hostssl replication standby all md5"]
+            + ["local replication \(replicas) trust", "hostssl replication \(replicas) all md5"]
             + host("hostssl", "all") + networks.map { "hostnossl all all \($0) md5" }
     }
 }
@@ -59,7 +61,9 @@ extension ContainerBuilder {
             ? PlainConnections.networks(of: desired) + [RoleRules.ownNetwork]
             : takesPlain ? ["all"] : []
         let rules = PlainConnections.rules(
-            for: plain, people: value("PAM_OAUTH2") == nil ? nil : value("HUMAN_ROLE") ?? "zalandos"
+            for: plain,
+            people: value("PAM_OAUTH2") == nil ? nil : value("HUMAN_ROLE") ?? "zalandos",
+            replicas: desired.postgres.replicationUser
         )
         guard !roles.isEmpty else { return rules }
         return roles.lines(plain: plain) + [RoleRules.end]

@@ -9,7 +9,8 @@ struct RenewSlot: Action.Task {
     func traits(in topology: Topology) -> Traits {
         Traits(
             reads: topology.everywhere.union([.patroni]),
-            words: Words(.change, "replication slot", "make that of \(member) anew"))
+            words: Words(
+                .change, "replication slot", "drop the slot of \(member), and make it anew"))
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {

@@ -1,0 +1,43 @@
+/// The cluster whose backups another one begins with. The clone reads them by its own key to the store.
+package struct CloneOrigin: Hashable, Sendable {
+    package let cluster: ClusterName
+    private let databases: [String]
+
+    /// - Throws: why the clone could not read them, or not run on them.
+    package init(_ origin: Desired, for clone: Desired) throws(UnknownName) {
+        guard let theirs = origin.components[Backups.self] else {
+            throw UnknownName(text: "\(origin.name) has no backups")
+        }
+        let own = clone.components[Backups.self]
+        let versions = [origin, clone].compactMap(\.postgres.image.spiloVersion)
+        let needs = [
+            (origin.name != clone.name, "another name than \(origin.name)"),
+            (
+                own.map { own in theirs.stores.contains(where: own.store.isBeside) } == true,
+                "backups in the same bucket and path as \(origin.name). There it has a folder of its own"
+            ),
+            (
+                (own?.encryption == nil) == (theirs.encryption == nil),
+                "the same backups.encryption as \(origin.name)"
+            ),
+            (Set(versions).count < 2, "the same major version of PostgreSQL as \(origin.name)"),
+        ]
+        if let (_, lack) = needs.first(where: { !$0.0 }) {
+            throw UnknownName(text: "a clone needs \(lack)")
+        }
+        cluster = origin.name
+        databases = [origin, clone].map(\.postgres.database)
+    }
+
+    /// For docker: what tells the archive program.
+    var options: String {
+        ["BACKUP_ORIGIN=\(cluster)", "BACKUP_DATABASES=\(databases.joined(separator: " "))"]
+            .map { "--env \(ShellWord.quoted($0)) " }.joined()
+    }
+}
+
+extension Backups.Store {
+    fileprivate func isBeside(_ other: Self) -> Bool {
+        (endpoint, bucket, path) == (other.endpoint, other.bucket, other.path)
+    }
+}
