@@ -11,6 +11,7 @@ import pathlib
 import shutil
 import socket
 import socketserver
+import ssl
 import subprocess
 import sys
 import tarfile
@@ -107,6 +108,24 @@ class SlowLine(socketserver.ThreadingTCPServer):
     def stop(self):
         self.shutdown()
         self.server_close()
+
+
+class SecureLine(SlowLine):
+    """Leads to a store by TLS, with a certificate that is its own authority."""
+
+    def __init__(self, store, folder):
+        self.authority, key = folder / "authority.pem", folder / "authority.key"
+        subprocess.run(
+            ["openssl", "req", "-x509", "-nodes", "-newkey", "rsa:2048", "-subj", "/CN=store", "-addext",
+             "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", self.authority], check=True,
+            capture_output=True)
+        self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self.context.load_cert_chain(self.authority, key)
+        super().__init__(store, 1e12)
+
+    def finish_request(self, request, client_address):
+        with self.context.wrap_socket(request, server_side=True) as secure:
+            super().finish_request(secure, client_address)
 
 
 class Member:

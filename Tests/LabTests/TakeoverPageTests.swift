@@ -13,6 +13,8 @@ struct HandMade: CustomTestStringConvertible {
         HandMade(
             shape: "one", option: "--hand-built", places: Lab.referenceMembers, nodes: ["hil-1"]),
         HandMade(option: "--hand-built=one-file"), HandMade(option: "--hand-built=own-files"),
+        HandMade(option: "--hand-built=host-network"), HandMade(option: "--hand-built=from-files"),
+        HandMade(option: "--hand-built=etcd-apart"),
     ]
 
     var testDescription: String { "lab up \(shape) \(option)" }

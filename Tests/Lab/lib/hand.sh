@@ -22,6 +22,7 @@ cd "$FOLDER"
 printf '%s\n' "$PASSWORDS" >>.env
 chmod 600 .env
 sed -i "s/%NUMBER%/$NUMBER/g; s/%ADDRESS%/$ADDRESS/g" -- $(ls -A)
+[ ! -e etcd.yaml ] || docker compose -f etcd.yaml up -d </dev/null
 docker compose pull -q </dev/null
 docker compose up -d </dev/null
 SH

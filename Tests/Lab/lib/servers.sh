@@ -61,15 +61,16 @@ up() {
     for argument in "$@"; do
         case $argument in
             --hand-built) by_hand=twincigo-crm ;;
-            --hand-built=one-file | --hand-built=own-files) by_hand=${argument#*=} ;;
-            -*) usage "lab up one [--hand-built] | lab up three [--hand-built=one-file|own-files]" ;;
+            --hand-built=*) by_hand=${argument#*=} ;;
+            -*) usage "lab up one [--hand-built] | lab up three [--hand-built=FOLDER]" ;;
             *) shape=$argument ;;
         esac
     done
     servers=$(servers_of "${shape:-none}")
     case $shape:$by_hand in
         *: | one:twincigo-crm | three:one-file | three:own-files) ;;
-        *) usage "lab up one --hand-built | lab up three --hand-built=one-file|own-files" ;;
+        three:host-network | three:from-files | three:etcd-apart) ;;
+        *) usage "lab up one --hand-built | lab up three --hand-built=FOLDER, one of Tests/Lab/by-hand" ;;
     esac
     engine_start
     images_are_there || build ""

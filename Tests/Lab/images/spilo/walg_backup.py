@@ -1,4 +1,4 @@
-"""Full backups of the look-alike of WAL-G."""
+"""Backups of the look-alike of WAL-G. A delta has the files that changed, where the real one has pages."""
 
 import io
 import json
@@ -10,7 +10,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from walg_codec import Failure
-from walg_store import Missing, moment, tell, wal_size
+from walg_store import Missing, file_name, moment, tell, wal_size
 
 BACKUPS = "basebackups_005/"
 PART = 32 << 20
@@ -60,8 +60,8 @@ def number(lsn):
 class Backup:
     """Files on their way into the store."""
 
-    def __init__(self, store, name, folder):
-        self.store, self.name, self.folder = store, name, folder
+    def __init__(self, store, name, folder, base):
+        self.store, self.name, self.folder, self.base = store, name, folder, base
         self.files, self.sets, self.size, self.compressed = {}, {}, 0, 0
         self.count = 0
 
@@ -95,6 +95,9 @@ class Backup:
                     if not entry.isreg():
                         tar.addfile(entry)
                         continue
+                    if self.base and self.base.files.get(name, {}).get("MTime") == moment(entry.mtime):
+                        self.files[name] = {**self.base.files[name], "IsSkipped": True}
+                        continue
                     with open(path, "rb") as file:
                         # A file may shrink meanwhile. The log mends that.
                         data = file.read(entry.size).ljust(entry.size, b"\0")
@@ -111,12 +114,34 @@ class Backup:
                 tar.addfile(entry, io.BytesIO(text.encode()))
                 self.sets.setdefault(part, []).append(name)
         self.size += out.tell()
+        time.sleep(out.tell() / float(os.environ.get("WALG_DISK_RATE_LIMIT") or "inf"))
         self.compressed += self.store.write(f"{BACKUPS}{self.name}/tar_partitions/{part}",
                                             out.getvalue())
         tell("INFO", f"Finished writing {part}.")
 
 
-def push(store, folder):
+class Stored:
+    """A backup that is in the store."""
+
+    def __init__(self, store, name):
+        try:
+            self.sentinel = json.loads(store.get(f"{BACKUPS}{name}_backup_stop_sentinel.json"))
+        except Missing:
+            raise Failure(f"Failed to select backup: Backup '{name}' does not exist.") from None
+        self.name = name
+        self.files = json.loads(store.get(f"{BACKUPS}{name}/files_metadata.json"))["Files"]
+
+
+def base_for_delta(store, names):
+    """The newest backup, unless there are enough deltas."""
+    most = int(os.environ.get("WALG_DELTA_MAX_STEPS") or 0)
+    base = Stored(store, names()[-1]) if most and names() else None
+    if base and base.sentinel.get("DeltaCount", 0) >= most:
+        return tell("INFO", "Reached max delta steps. Doing full backup.")
+    return base
+
+
+def push(store, folder, names):
     session, started = connect(), moment()
     version = int(session.ask("select current_setting('server_version_num')"))
     system = int(session.ask("select system_identifier from pg_control_system()"))
@@ -127,12 +152,16 @@ def push(store, folder):
     start, stop = (("pg_backup_start('walg', true)", "pg_backup_stop(false)") if version >= 150000
                    else ("pg_start_backup('walg', true, false)", "pg_stop_backup(false)"))
     tell("INFO", "Calling pg_start_backup()")
-    first, begin = session.ask(
-        f"select (pg_walfile_name_offset(lsn)).file_name, lsn from {start} lsn").split("\t")
-    backup = Backup(store, f"base_{first}", os.path.realpath(folder))
+    begin = session.ask(f"select {start}")
+    timeline = int(session.ask("select timeline_id from pg_control_checkpoint()"))
+    base = base_for_delta(store, names)
+    name = f"base_{file_name(timeline, number(begin) // wal_size())}"
+    backup = Backup(store, f"{name}_D_{base.name[5:29]}" if base else name, os.path.realpath(folder), base)
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(lambda part: backup.send(f"part_{part[0]:03d}.tar.lz4", part[1]),
                       enumerate(backup.parts(), 1)))
+    if base:
+        base.files.pop("/global/pg_control", None)
     backup.send("pg_control.tar.lz4", [os.path.join(backup.folder, "global/pg_control")])
     tell("INFO", "Calling pg_stop_backup()")
     label, spaces, end = session.ask(
@@ -154,6 +183,10 @@ def finish(backup, started, version, system, begin, end):
         "ChkpNum": None, "Version": 2, "StartTime": started, "FinishTime": about["finish_time"],
         "DateFmt": about["date_fmt"], "Hostname": about["hostname"], "DataDir": backup.folder,
         "IsPermanent": False}
+    if base := backup.base:
+        sentinel.update(
+            DeltaLSN=base.sentinel["LSN"], DeltaFrom=base.name, DeltaCount=base.sentinel.get("DeltaCount", 0) + 1,
+            DeltaFullName=base.sentinel.get("DeltaFullName", base.name))
     for name, value in (
             (f"{backup.name}/metadata.json", about),
             (f"{backup.name}/files_metadata.json",
@@ -164,13 +197,13 @@ def finish(backup, started, version, system, begin, end):
 
 
 def fetch(store, folder, name):
-    try:
-        store.get(f"{BACKUPS}{name}_backup_stop_sentinel.json")
-    except Missing:
-        raise Failure(f"Failed to select backup: Backup '{name}' does not exist.") from None
-    store.get(f"{BACKUPS}{name}/files_metadata.json")
+    backup = Stored(store, name)
     if os.path.isdir(folder) and os.listdir(folder):
         raise Failure(f"Failed to fetch backup: Directory {folder} for delta base must be empty")
+    if base := backup.sentinel.get("DeltaFrom"):
+        fetch(store, folder, base)
+        for gone in Stored(store, base).files.keys() - backup.files.keys():
+            os.remove(folder + gone)
     parts = f"{BACKUPS}{name}/tar_partitions/"
     names = [part for part, *_ in store.list(parts)[1]]
     last = [part for part in ("backup_label.tar.lz4", "pg_control.tar.lz4") if part in names]

@@ -39,7 +39,8 @@ def wal_fetch(name, path):
 
 def backup_push(folder):
     from walg_backup import push
-    push(Store(), folder)
+    store = Store()
+    push(store, folder, lambda: [backup["backup_name"] for backup in backups(store, True)])
 
 
 def backup_fetch(folder, name):
@@ -119,6 +120,8 @@ def delete(kind, *words):
         kept = [name for name in names if name.startswith(word)]
         if not kept:
             raise Failure("not found")
+        if "FIND_FULL" in words:
+            kept = [max(name for name in names if name <= kept[0] and "_D_" not in name)]
     else:
         kept = sorted(names)[-int(word):][:1] if len(names) >= int(word) else []
     if not kept:

@@ -84,6 +84,9 @@ class Store:
         path = "".join(c if c.isascii() and (c.isalnum() or c in "-_.~/") else
                        "".join(f"%{byte:02X}" for byte in c.encode()) for c in self.folder + name)
         path = path.rstrip("/") if not name else path
+        # The real one would ask the cloud for the server's role. This one asks nobody.
+        if not os.environ.get("AWS_ACCESS_KEY_ID"):
+            raise Failure("NoCredentialProviders: no valid providers in chain. Deprecated.")
         tries = int(os.environ.get("WALG_S3_MAX_RETRIES") or 15)
         for number in range(tries + 1):
             if number:
@@ -91,6 +94,9 @@ class Store:
             try:
                 reply = self.exchange(method, path or "/", query, body, headers)
             except OSError as error:
+                if hasattr(error, "verify_code"):
+                    raise Failure("RequestError: send request failed\ncaused by: tls: failed to verify"
+                                  " certificate: x509: certificate signed by unknown authority") from error
                 reason = ("RequestError: send request failed\ncaused by: "
                           f"{method} \"{self.host}{path}\": dial tcp: {error.strerror or error}")
                 continue
@@ -172,8 +178,13 @@ class Store:
             raise Failure(f"failed to read object: '{self.root}{name}' from S3: {error}") from error
 
     def put(self, name, data):
+        time.sleep(len(data) / float(os.environ.get("WALG_NETWORK_RATE_LIMIT") or "inf"))
+        lock = {}
+        if seconds := os.environ.get("S3_RETENTION_PERIOD"):
+            lock = {"x_amz_object_lock_mode": os.environ.get("S3_RETENTION_MODE") or "GOVERNANCE",
+                    "x_amz_object_lock_retain_until_date": moment(time.time() + int(seconds))}
         try:
-            self.request("PUT", self.root + name, data)
+            self.request("PUT", self.root + name, data, **lock)
         except Failure as error:
             raise Failure(f"failed to upload '{self.root}{name}' to bucket '{self.bucket}': {error}"
                           ) from error
