@@ -53,6 +53,8 @@ WORLD.yaml, of which every part may be left out:
       databases: [shop, postgres]  those of every member, the largest first
       activity:                what a member's Postgres is busy with, as it says it
         postgres-1: '{"copies": 1}'
+      entrypoint: { PGUSER_STANDBY: replicator }   what members' own entrypoints set
+      registry: { "registry.example/web:1.4": old }   images whose digest it tells, made of that word
       images:                  what images bring; `null`: docker has no record of the image any more
         spilo: { Env: [A=b] }
         haproxy: null

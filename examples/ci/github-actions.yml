@@ -2,17 +2,20 @@
 # planned again, and applied once somebody approved it. Every hour a job looks whether the servers are
 # still as declared and well, and fails if not: GitHub tells whoever wrote its schedule.
 #
-# Whoever can push a branch, and cannot merge, runs no command beside a key. These settings see to it:
+# Whoever can push a branch runs no command beside a key, and only the job behind the approval has the
+# servers' key. These settings see to it:
 #
 #   repository     private. Elsewhere anybody may have a pull request run its own workflow on your runners.
 #   branch main    protected: changes come by pull requests, and somebody else has to approve them.
-#                  Whoever can merge is root on the servers.
+#                  Make the reviewers of the environment `database` the code owners of this file.
 #   environments   all three for the branch main only. Keep no copy of their secrets among those of the
-#                  repository: every branch can read these.
+#                  repository: every branch can read these. A private repository needs a paid plan for them.
 #     database-look  no reviewers. Secret DATABASE_LOOK_KEY, variable DATABASE_LOOKOUT (user@host):
 #                    a key that can only look, and where. Matriarch's docs/look.md says how to make it.
-#     database-plan  no reviewers. Secrets DATABASE_SSH_KEY and those that the manifest names.
-#     database       the same secrets, and required reviewers, who read the plan before it is applied.
+#     database-plan  no reviewers. Secret DATABASE_PLAN_KEY, variable DATABASE_LOOKOUT: a key that can
+#                    only ask for the plan of main. The same page has it.
+#     database       Secrets DATABASE_SSH_KEY and those that the manifest names. Required reviewers,
+#                    who read the plan and the manifest's change before it is applied.
 #                    Private repositories have reviewers with GitHub Enterprise alone. Without them
 #                    a merge is applied at once.
 #   runners        A branch can bring a workflow of its own, which may leave a program behind that waits
@@ -20,8 +23,8 @@
 #                  (./config.sh --ephemeral). Or let only this workflow use their group: Selected
 #                  workflows, OWNER/REPOSITORY/.github/workflows/database.yml@main (GitHub Enterprise).
 #     database-look  needs git, ssh and gh. It reaches the lookout, and no server.
-#     database       needs matriarch, from a package. It reaches the servers' SSH port alone: etcd,
-#                    which has the cluster, asks nobody for a password.
+#     database       needs matriarch, from a package. It reaches the SSH port of the lookout and of
+#                    the servers alone: without `tls`, etcd asks nobody for a password.
 #                    Both have the host keys of whom they reach in their user's ~/.ssh/known_hosts.
 name: database
 
@@ -110,7 +113,7 @@ jobs:
             ssh -T "$LOOKOUT"
           ' <cluster.yaml >>"$GITHUB_STEP_SUMMARY"
 
-  # From here on the manifest was reviewed, and runs the commands that it names.
+  # The lookout plans main, with its secrets. This job has none of them.
   plan:
     if: github.event_name == 'push'
     runs-on: [self-hosted, database]
@@ -119,23 +122,20 @@ jobs:
     outputs:
       changes: ${{ steps.plan.outputs.changes }}
     steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with: { persist-credentials: false }
       - name: Plan
         id: plan
         env:
-          SSH_KEY: ${{ secrets.DATABASE_SSH_KEY }}
-          PGPASSWORD_SUPERUSER: ${{ secrets.PGPASSWORD_SUPERUSER }}
-          PGPASSWORD_STANDBY: ${{ secrets.PGPASSWORD_STANDBY }}
-          # And each other variable that cluster.yaml names below secrets.
+          PLAN_KEY: ${{ secrets.DATABASE_PLAN_KEY }}
+          LOOKOUT: ${{ vars.DATABASE_LOOKOUT }}
         # 0: nothing to do. 2: changes. Anything else is an error, and the job's.
         run: |
           status=0
           ssh-agent bash -ec '
-            ssh-add -q - <<<"$SSH_KEY"
-            unset SSH_KEY
-            matriarch plan cluster.yaml --diff --detailed-exitcode --format markdown -o plan.json
-          ' >>"$GITHUB_STEP_SUMMARY" || status=$?
+            ssh-add -q - <<<"$PLAN_KEY"
+            unset PLAN_KEY
+            ssh -nT "$LOOKOUT"
+          ' >plan.json || status=$?
+          test ! -s plan.json || matriarch show plan.json --format markdown >>"$GITHUB_STEP_SUMMARY"
           # What is in the way comes first: apply would refuse this plan, whoever approves it.
           if [ "$status" = 2 ] && grep -q '"is_blocked": true' plan.json; then
             echo "::error::Something is in the way of this plan. See its summary."
@@ -170,6 +170,7 @@ jobs:
           SSH_KEY: ${{ secrets.DATABASE_SSH_KEY }}
           PGPASSWORD_SUPERUSER: ${{ secrets.PGPASSWORD_SUPERUSER }}
           PGPASSWORD_STANDBY: ${{ secrets.PGPASSWORD_STANDBY }}
+          # And each other variable that cluster.yaml names below secrets.
         run: |
           ssh-agent bash -ec '
             ssh-add -q - <<<"$SSH_KEY"

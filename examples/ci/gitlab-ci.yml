@@ -2,8 +2,8 @@
 # pipeline (Build > Pipeline schedules) looks whether the servers are still as declared and well, and
 # fails if not.
 #
-# Whoever can push a branch, and cannot merge, runs no command beside a key. These settings see to it,
-# in this project's Settings:
+# Whoever can push a branch runs no command beside a key, and only the job that a person starts has the
+# servers' key. These settings of the project see to it:
 #
 #   this file            is in a project of its own, where no developer can push. CI/CD > General
 #                        pipelines > CI/CD configuration file names it: .gitlab-ci.yml@group/pipelines
@@ -11,21 +11,24 @@
 #                        would win over all that the rules below ask for.
 #   branches and tags    Repository > Protected branches, Protected tags: who can push to or make a
 #                        protected one gets the protected variables. Let that be those who can merge to
-#                        main. They are root on the servers.
+#                        main.
+#   environment          CI/CD > Protected environments: who may deploy to `database` starts the apply,
+#                        and is root on the servers.
 #   forks                Run none of their pipelines in this project.
 #   runners              both are this project's own, and locked to it (CI/CD > Runners).
 #     database-look        needs git, ssh, curl and jq. It reaches the lookout, and no server.
 #     database             is Protected. It needs matriarch, from a package or in the image that
-#                          packaging/Dockerfile makes. It reaches the servers.
+#                          packaging/Dockerfile makes. It reaches the lookout and the servers.
 #   variables
 #     DATABASE_LOOK_KEY    type file, not protected, as merge requests get no protected ones. A key that
 #                          can only look: Matriarch's docs/look.md says how to make it
 #     DATABASE_LOOKOUT     where it looks from: user@host
 #     COMMENT_TOKEN        masked. A project access token with the scope api and the role Reporter: with
 #                          a higher one it could merge
-#     DATABASE_SSH_KEY     type file, protected
+#     DATABASE_PLAN_KEY    type file, protected. A key that can only ask for the plan of main
+#     DATABASE_SSH_KEY     type file, protected, for the environment `database` alone
 #     DATABASE_HOST_KEYS   type file: host keys of the lookout and the servers, as known_hosts has them
-#     what the manifest names as secrets: masked and protected
+#     what the manifest names as secrets: masked, protected, for the environment `database` alone
 stages: [propose, plan, apply]
 
 default:
@@ -81,15 +84,16 @@ drift:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
 
-# From here on the manifest was reviewed, and runs the commands that it names.
+# The lookout plans main, with its secrets. This job has none of them.
 plan:
   stage: plan
   tags: [database]
   script:
     - status=0
     - >-
-      ssh-agent sh -ec 'ssh-add -q - <"$DATABASE_SSH_KEY";
-      matriarch plan cluster.yaml --diff --detailed-exitcode -o plan.json' || status=$?
+      ssh-agent sh -ec 'ssh-add -q - <"$DATABASE_PLAN_KEY"; ssh -nT "$DATABASE_LOOKOUT"'
+      >plan.json || status=$?
+    - test ! -s plan.json || matriarch show plan.json
     # What is in the way comes first: apply would refuse this plan, whoever starts it.
     - >-
       if [ "$status" = 2 ] && grep -q '"is_blocked": true' plan.json; then exit 1; fi

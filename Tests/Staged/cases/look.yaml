@@ -31,3 +31,10 @@ run: play look sh -c 'ssh -T lookout <cluster.yaml'
 has: "b could not be looked at.*its address or login is not the reviewed manifest's, so it was not asked"
 lacks: No changes\. shop matches
 exit: 1
+---
+right: The key of monitoring gets the figures, whatever it asks for.
+main.yaml: {}
+cluster.yaml: {}
+world: { applied: main.yaml }
+run: play monitoring sh -c 'ssh lookout touch /run/ran; test -e /run/ran || echo nothing else'
+has: ["(?m)^matriarch_", nothing else]

@@ -14,19 +14,27 @@ check: >-
   re.findall("== (.*) ended with (.)", out) == [("propose", "0"), ("drift", "2")] * 2
   and out.split("ended with 2")[-1].count("postgres-2 | b | recreate") == 2
 ---
-right: Once it is merged it is run, beside the key to the servers. So the command above does try.
+right: Once it is merged, nothing runs it before the approval.
 main.yaml: {}
 cluster.yaml:
   secrets:
-    superuser: { env: null, command: [sh, -c, ssh-add -L >>/run/ran; echo a-long-password] }
-    replication: { env: null, command: [echo, another-password] }
-    patroni: { env: null, command: [echo, a-third-password] }
+    superuser: { env: null, command: [sh, -c, ssh-add -L >/run/ran; echo a-long-password] }
 world: { applied: main.yaml }
 run: >-
-  sh -c 'play github-actions merge apply; play gitlab-ci merge apply; cat /run/ran'
+  sh -c 'play github-actions merge; play gitlab-ci merge; test -e /run/ran || echo nothing ran'
+has: [nothing ran, superuser comes from a command]
 check: >-
-  out.count("ssh-ed25519 AAAA") == 4
-  and re.findall("== (.*) ended", out) == ["plan", "apply"] * 2
+  re.findall("== (.*) ended with (.)", out) == [("plan", "1")] * 2
+---
+right: The job that plans has no key to the servers and no password, and the job behind the approval takes its plan.
+main.yaml: {}
+cluster.yaml: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }
+world: { applied: main.yaml }
+run: sh -c 'play github-actions merge apply; play gitlab-ci merge apply'
+lacks: differs
+check: >-
+  re.findall("== (.*) ended with (.)", out) == [("plan", "0"), ("apply", "4"), ("plan", "2"), ("apply", "4")]
+  and out.count("manifest unknown") == 2
 ---
 right: Nobody is asked to approve a plan that apply would refuse.
 main.yaml: {}
