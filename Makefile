@@ -124,7 +124,8 @@ bench: build ## Benchmarks on the lab, side by side with other tools
 .PHONY: simulate
 simulate: deps ## Play simulated clusters: SEEDS=10000 FIRST=1, or one with its story: SEED=123
 	swift build $(RELEASE_TESTS) --product simulate
-	.build/release-tests/release/simulate $(if $(SEED),--seed $(SEED),--seeds $(SEEDS) --first $(FIRST))
+	.build/release-tests/release/simulate $(if $(SEED),--seed $(SEED),--seeds $(SEEDS) --first $(FIRST)) \
+	    $(if $(DAYS),--days $(DAYS))
 
 .PHONY: mutate
 mutate: test-deps ## Take each guard away and show what sees it: a seed or a unit test (an hour)

@@ -89,6 +89,7 @@ let package = Package(
                 .embedInCode("Parts/Postgres/Rollout/restored_data.sh"),
                 .embedInCode("Parts/Postgres/Rollout/set_aside.sh"),
                 .embedInCode("Parts/Servers/server_setup.sh"),
+                .embedInCode("Watching/source.sh"),
             ]),
         tests(of: "Cluster", ["Core"]),
         tests(of: "Import", ["Core", "TestCluster"]),

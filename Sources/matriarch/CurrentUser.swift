@@ -75,9 +75,11 @@ enum Person {
 /// Moments by this machine's clock: `2026-11-24T15:20:01Z`.
 enum Moment {
     static var now: String { before(.zero) }
+    /// Since 1970.
+    static var seconds: Int64 { Int64(time(nil)) }
 
     static func before(_ span: Duration) -> String {
-        Moments.text(of: Int64(time(nil)) - span.components.seconds)
+        Moments.text(of: seconds - span.components.seconds)
     }
 
     /// A name for what begins now, that nothing else has: `20261124T152001Z-1f9a3c0b`.

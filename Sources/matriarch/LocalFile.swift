@@ -102,6 +102,25 @@ enum LocalFile {
         return code == 0 ? status.st_mode & S_IFMT : nil
     }
 
+    /// Seconds since 1970; 0: nothing is there.
+    static func changedAt(_ path: String) -> Int64 {
+        var status = stat()
+        return unsafe stat(path, &status) == 0 ? Int64(status.st_mtim.tv_sec) : 0
+    }
+
+    /// From the root on. Links are left as they are.
+    static func absolute(_ path: String) -> String {
+        let whole = path.hasPrefix("/") ? path : "\(Repository.currentFolder)/\(path)"
+        return "/" + whole.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
+    }
+
+    /// With those above it.
+    static func makeFolder(_ path: String) throws(Failure) {
+        guard !isFolder(path) else { return }
+        try makeFolder(ManifestFiles.folder(of: path))
+        guard unsafe mkdir(path, 0o700) == 0 else { throw failure("cannot be made", path) }
+    }
+
     /// The first part of a path that is a symbolic link.
     static func link(in path: String) -> String? {
         var part = ""

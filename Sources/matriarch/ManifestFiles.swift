@@ -7,6 +7,7 @@ struct ManifestFiles {
     struct Entry: Sendable {
         var desired: Desired
         var folder: String
+        var path: String
         /// SHA-256 of its file, in hexadecimal.
         var digest: String
         /// What the check of its file warned of; for the first cluster of a file.
@@ -18,9 +19,12 @@ struct ManifestFiles {
 
     /// - Parameter followsLinks: not where a stranger wrote the manifest: his link leads to any file
     ///   of this machine, and what is wrong with a manifest is told with some of its words.
-    init(_ paths: [String], followsLinks: Bool = true) throws(Failure) {
+    /// - Parameter other: a file that may lie among them, and is none.
+    init(_ paths: [String], followsLinks: Bool = true, besides other: String? = nil) throws(Failure)
+    {
         var claims = Claims()
-        for path in try Self.files(paths) {
+        for path in try Self.files(paths)
+        where other.map(LocalFile.absolute) != LocalFile.absolute(path) {
             if !followsLinks, let link = LocalFile.link(in: path) {
                 throw Failure(
                     "\(link.safeForTerminal): is a symbolic link, which --without-secrets does not"
@@ -45,7 +49,7 @@ struct ManifestFiles {
                 entries.append(
                     Entry(
                         desired: desired.resolved(in: folder, readsFiles: followsLinks),
-                        folder: folder,
+                        folder: folder, path: path,
                         digest: Digest.sha256(bytes).hexadecimal, warnings: warnings))
             }
         }
@@ -80,7 +84,7 @@ struct ManifestFiles {
         return files
     }
 
-    private static func folder(of path: String) -> String {
+    static func folder(of path: String) -> String {
         guard path != "-", let slash = path.lastIndex(of: "/") else { return "." }
         return slash == path.startIndex ? "/" : String(path[..<slash])
     }

@@ -43,6 +43,10 @@ struct Matriarch: AsyncParsableCommand {
               matriarch show plan.json
               matriarch apply cluster.yaml --plan plan.json --yes
 
+            Or let a controller go on looking, and apply what a policy allows:
+
+              matriarch watch clusters/ --policy policy.yaml
+
             A manifest that nobody has reviewed yet, as in a pull request, may name harmful \
             commands and files. To plan without them:
 
@@ -58,6 +62,7 @@ struct Matriarch: AsyncParsableCommand {
               MATRIARCH_SSH_PASSPHRASE           passphrase of encrypted key files
               MATRIARCH_ACTOR, MATRIARCH_COMMIT  who applies, and which commit, for the history
               MATRIARCH_LOG                      a file for a log of what ran on which server
+              MATRIARCH_WEBHOOK                  the address that watch tells of news
               NO_COLOR=1, FORCE_COLOR=1          turn colour off, and on
 
             Exit codes:
@@ -73,7 +78,7 @@ struct Matriarch: AsyncParsableCommand {
         subcommands: [
             InitCommand.self, PrepareCommand.self, ImportCommand.self, ValidateCommand.self,
             PlanCommand.self,
-            ShowCommand.self, ApplyCommand.self,
+            ShowCommand.self, ApplyCommand.self, WatchCommand.self,
             StatusCommand.self, VerifyCommand.self, LogsCommand.self, HistoryCommand.self,
             PsqlCommand.self, RunCommand.self,
             SwitchoverCommand.self, RestartCommand.self, RebuildCommand.self, PauseCommand.self,

@@ -66,7 +66,7 @@ struct Repository {
         return isDigest ? text.lowercased() : nil
     }
 
-    private static var currentFolder: String {
+    static var currentFolder: String {
         guard let path = unsafe getcwd(nil, 0) else { return "" }
         defer { unsafe free(path) }
         return unsafe String(cString: path)

@@ -13,10 +13,11 @@ struct ReadingSession: Sendable {
     }
 
     func planning(
-        _ desired: Desired, _ secrets: Secrets?, for goal: Goal = .manifest, options: PlanOptions
+        _ desired: Desired, _ secrets: Secrets?, for goal: Goal = .manifest, options: PlanOptions,
+        key: ContentKey? = nil
     ) -> PlanningSession {
         PlanningSession(
-            desired, secrets, for: goal, options: options, time: SystemClock(),
+            desired, secrets, for: goal, options: options, time: SystemClock(), key: key,
             readings: { observer(of: $0.desired, placed: $0.members) },
             observe: { await observer(of: desired).observe($0) })
     }

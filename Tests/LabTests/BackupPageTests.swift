@@ -44,6 +44,7 @@ extension LabTests {
             try prove(page)
             try goWithoutMatriarch(page)
             try loseServers(page)
+            try clone(page)
             #expect(page.untyped == [])
         }
 
@@ -212,6 +213,18 @@ extension LabTests {
                 "matriarch restore cluster.yaml --to latest --in-place --accept data-loss",
                 isAsked: true)
             #expect(try films() == "1001")
+        }
+
+        /// The lab has no other servers for it. The origin's are not needed.
+        private func clone(_ page: Page) throws {
+            try Lab.lab("reset", "node-1", "node-2", "node-3")
+            let staging = try Self.shop().replacing("shop", "staging")
+                .replacing("env: PGPASSWORD_STANDBY", "env: POSTGRES_PASSWORD").write()
+            try page.type(
+                "matriarch restore cluster.yaml --to latest --as staging.yaml --accept data-loss",
+                ["staging.yaml": staging])
+            try page.type("matriarch apply staging.yaml", ["staging.yaml": "\(staging) --yes"])
+            #expect(try films(in: "staging") == "1001")
         }
     }
 }

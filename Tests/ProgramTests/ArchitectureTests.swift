@@ -23,7 +23,7 @@ struct ArchitectureTests {
         arguments: [
             "Core/Cluster", "Core/Concerns", "Core/Import", "Core/Manifest", "Core/Planning",
             "Core/Parts", "Core/RemoteCommands", "Core/Rendering", "Core/Reporting", "Core/Rules",
-            "Core/SSHConfiguration",
+            "Core/SSHConfiguration", "Core/Watching",
         ])
     func pure(folder: String) throws {
         let files = try sources(of: "Sources/\(folder)")
@@ -86,6 +86,8 @@ struct ArchitectureTests {
             "Sources/matriarch/Commands/UnlockCommand.swift",
             // Runs what a person wants done on servers that rest.
             "Sources/matriarch/RollingMaintenance.swift",
+            // Applies what a policy allows.
+            "Sources/matriarch/Watching/WatchedServers.swift",
             // Whoever opens a shell there may do anything.
             "Sources/matriarch/Commands/InsideCommands.swift",
             // Writes a row where --write asks for it.

@@ -75,7 +75,7 @@ struct Process: Sendable {
         }
     }
 
-    private var author: Author {
+    var author: Author {
         Author(apply: "apply-\(controller.number)", who: "ada@laptop", process: controller.number)
     }
 
@@ -86,12 +86,12 @@ struct Process: Sendable {
             of: desired, placed: placed, nodes: controller, web: controller, parser: parser)
     }
 
-    private func work() async -> End {
+    func session(_ options: PlanOptions) -> PlanningSession {
         let parser = RememberingParser(world)
         let memory = LastLook()
         var session = PlanningSession(
             desired, Shape.secrets, for: goal,
-            options: PlanOptions(accepting: accepted.intersection([.dataLoss])),
+            options: options,
             time: time,
             key: ContentKey(desired.name, Shape.secrets, cost: 2),
             readings: {
@@ -100,6 +100,23 @@ struct Process: Sendable {
             observe: { _ in await look(by: observer(of: desired, parser), memory) })
         // Its images have names alone.
         session.asksRegistries = false
+        return session
+    }
+
+    func engine(
+        _ session: PlanningSession, for user: any OperationUser,
+        timestamp: @escaping @Sendable () -> String = { "2026-11-18T11:06:40Z" }
+    ) -> Engine {
+        var engine = Engine(
+            session, for: user, shell: controller, web: controller, holder: controller, time: time,
+            timestamp: timestamp)
+        engine.judge = judge
+        engine.effects = { RecordedEffects($0, controller) }
+        engine.executor = time
+        return engine
+    }
+
+    private func work() async -> End {
         let (interrupts, interrupt) = AsyncStream.makeStream(of: Void.self)
         let order = ApplyRequest(
             isUnattended ? .unattended : .answered, accepted: accepted, patience: .seconds(20),
@@ -124,12 +141,8 @@ struct Process: Sendable {
             told(news)
             if let watched = watched.withLock({ $0 }) { check(news, watched) }
         }
-        var engine = Engine(
-            session, for: user, shell: controller, web: controller, holder: controller, time: time,
-            timestamp: { "2026-11-18T11:06:40Z" })
-        engine.judge = judge
-        engine.effects = { RecordedEffects($0, controller) }
-        engine.executor = time
+        let engine = engine(
+            session(PlanOptions(accepting: accepted.intersection([.dataLoss]))), for: user)
         do {
             try await engine.run(accepting: accepted)
         } catch Refusal.stopped, Refusal.remains, Refusal.withoutEffect, Refusal.down,
@@ -207,7 +220,8 @@ struct Process: Sendable {
         }
     }
 
-    private func begins(_ look: Look, _ interrupt: AsyncStream<Void>.Continuation) {
+    /// Tells the world what its plan may risk.
+    func announce(_ look: Look) {
         let restarts = look.plan.steps.compactMap {
             if case .patroni(.restartNow(let name)) = $0.action { name } else { nil }
         }
@@ -215,6 +229,10 @@ struct Process: Sendable {
             risks(of: look.plan), forMembers: Set(look.topology.members.map(\.name)),
             restarting: Set(restarts))
         world.look { $0.oracle.switchoverIsSettled() }
+    }
+
+    private func begins(_ look: Look, _ interrupt: AsyncStream<Void>.Continuation) {
+        announce(look)
         guard let interruptedAfter else { return }
         Task(executorPreference: time) {
             await time.sleep(for: interruptedAfter)

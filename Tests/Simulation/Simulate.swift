@@ -26,7 +26,17 @@ struct Simulate: ParsableCommand {
             """)
     var only: Kind?
 
+    @Option(help: "Play so many days of matriarch watch, by the first seed.") var days: Int?
+
     func run() throws {
+        if let days {
+            let start = try Starts([.threeServers])[.threeServers]
+            let (problems, counts) = try Year(seed: first, from: start).play(days: days)
+            print(counts.sorted { $0.key < $1.key }.map { "\($1) \($0)" }.joined(separator: ", "))
+            print(problems.isEmpty ? "every promise was kept" : problems.joined(separator: "\n"))
+            if problems.isEmpty { return }
+            throw ExitCode(1)
+        }
         let starts = try Starts()
         if let seed { return try tell(seed, starts) }
         let began = ContinuousClock.now

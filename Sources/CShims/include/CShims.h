@@ -3,6 +3,7 @@
 #include <libssh2.h>
 #include "command.h"
 #include "folder.h"
+#include "listen.h"
 #include "ssh.h"
 #include "web.h"
 #include "terminal.h"

@@ -21,7 +21,7 @@ package struct Endpoint: Hashable, Comparable, Sendable {
 
 extension Endpoint {
     /// Of `http://10.0.0.1:2379`, `[fd00::1]:2379` or `etcd`; `nil`: it is none.
-    init?(written text: String, orPort usual: UInt16? = nil) {
+    package init?(written text: String, orPort usual: UInt16? = nil) {
         let start = text.firstRange(of: "://")?.upperBound ?? text.startIndex
         var (host, port) = (text[start...].prefix { $0 != "/" }, usual)
         if let colon = host.lastIndex(of: ":"), !host.hasSuffix("]") {

@@ -71,6 +71,11 @@ package struct PlanningSession: Sendable {
         return try look(at: closer)
     }
 
+    /// Another plan for what was seen.
+    func replanned(_ look: Look, options: PlanOptions) throws(Refusal) -> Look {
+        try Look(desired, secrets, look.observed, for: goal, options: options, key: key)
+    }
+
     /// One look, or two where that tells whether a member replays its log.
     /// - Parameter questions: what else is wanted, besides what each member's Postgres says of itself.
     package func see(_ questions: Set<ReadingNeed> = []) async -> Observed {

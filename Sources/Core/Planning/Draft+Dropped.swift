@@ -1,10 +1,9 @@
 /// What was planned and is left out again.
 extension Draft {
-    /// Takes out what pauses writes, and what comes after that. Settings that nobody would start with
+    /// Takes out some steps, and what comes after them. Settings that nobody would start with
     /// go too: they would be tried by the next crash.
-    func dropWritePauses() {
-        var later = following(
-            steps.filter { [.writePause, .outage].contains($0.disruption) }.map(\.id))
+    func leaveForLater(_ isLeftOut: (Step) -> Bool) {
+        var later = following(steps.filter(isLeftOut).map(\.id))
         let restarts = steps.filter { step in
             step.guards.contains { if case .restartPending = $0 { true } else { false } }
         }.map(\.id)
@@ -12,8 +11,9 @@ extension Draft {
             later.formUnion(following(configured))
         }
         guard !later.isEmpty else { return }
-        // They only shorten such pauses.
-        steps.removeAll { $0.action.task is Checkpoint }
+        // They only shorten the pauses that come after them.
+        let needed = Set(steps.filter { !later.contains($0.id) }.flatMap(\.after))
+        steps.removeAll { $0.action.task is Checkpoint && !needed.contains($0.id) }
         let phrases = steps.filter { later.contains($0.id) }
             .map { $0.action.traits(in: topology).words.phrase }
         notes.append(.leftForLater(phrases))

@@ -4,6 +4,8 @@ package struct PlanOptions: Sendable {
     package var accepted: Set<Hazard>
     /// Without it, what pauses writes is left for later, as is all that comes after it.
     package var mayPauseWrites: Bool
+    /// These are left for later in the same way.
+    var leavesOut: (@Sendable (Step) -> Bool)?
     /// A preferred leader gets the lead with another apply: nobody was asked for that pause yet.
     var keepsLeader = false
 
@@ -47,7 +49,10 @@ package enum Planner {
             GoalStage(draft).plan(goal)
         }
         draft.tellOfWork()
-        if !options.mayPauseWrites { draft.dropWritePauses() }
+        if !options.mayPauseWrites {
+            draft.leaveForLater { [.writePause, .outage].contains($0.disruption) }
+        }
+        if let isLeftOut = options.leavesOut { draft.leaveForLater(isLeftOut) }
         draft.tellOfServicesAway()
         AdviceStage(draft).addSwitchover()
         Collation.tell(draft)

@@ -18,7 +18,7 @@ package enum PlanHTML {
             """ + (failures + plans.map(section)).joined() + "</html>\n"
     }
 
-    private static let sheet = """
+    static let sheet = """
         :root{color-scheme:light dark;--line:#8884;--add:#1a7f37;--change:#9a6700;--remove:#cf222e}
         body{font:15px/1.5 system-ui,sans-serif;max-width:75rem;margin:2rem auto;padding:0 1rem}
         table{border-collapse:collapse;width:100%;margin:1rem 0}
@@ -34,7 +34,7 @@ package enum PlanHTML {
         td[title]::before{content:attr(title) ": ";opacity:.6}}
         """
 
-    private static func section(_ plan: PlanReport) -> String {
+    static func section(_ plan: PlanReport) -> String {
         let title = plan.isEmpty ? plan.nothingToDo : plan.headline
         var text =
             "<h1>\(plan.cluster.rawValue.inHTML)</h1>\n<p><strong>\(title.inHTML)</strong></p>\n"
@@ -96,7 +96,7 @@ package enum PlanHTML {
     }
 
     /// - Parameter rows: cells as HTML.
-    private static func table(_ title: String, _ heads: [String], _ rows: [[String]]) -> String {
+    static func table(_ title: String, _ heads: [String], _ rows: [[String]]) -> String {
         guard !rows.isEmpty else { return "" }
         let head = heads.map { "<th>\($0)</th>" }.joined()
         // On a phone each cell is a line of its own, and says what it is.
@@ -106,7 +106,8 @@ package enum PlanHTML {
                     "<td\(head.isEmpty ? "" : " title=\"\(head)\"")>\(cell)</td>"
                 }.joined() + "</tr>\n"
         }.joined()
-        return "<h2>\(title)</h2>\n<table>\n<tr>\(head)</tr>\n\(body)</table>\n"
+        return (title.isEmpty ? "" : "<h2>\(title)</h2>\n")
+            + "<table>\n<tr>\(head)</tr>\n\(body)</table>\n"
     }
 }
 

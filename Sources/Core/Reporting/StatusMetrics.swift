@@ -2,17 +2,27 @@
 extension ClusterStatus {
     /// Lines of Prometheus' text format, for node_exporter's textfile collector.
     package static func metrics(_ statuses: [ClusterStatus]) -> String {
-        families.map { family in
-            let lines = statuses.flatMap { status in
-                family.samples(status).map { sample in
-                    let labels = [("cluster", status.plan.cluster.rawValue)] + sample.labels
-                    let text = labels.map { "\($0)=\"\(escaped($1))\"" }.joined(separator: ",")
-                    return "matriarch_\(family.name){\(text)} \(sample.value)\n"
-                }
-            }
-            return "# HELP matriarch_\(family.name) \(family.help)\n"
-                + "# TYPE matriarch_\(family.name) gauge\n" + lines.joined()
+        metrics(samples: statuses.map(\.samples))
+    }
+
+    /// - Parameter samples: of each cluster; none where it was not looked at.
+    static func metrics(samples: [[String]]) -> String {
+        families.enumerated().map { index, family in
+            "# HELP matriarch_\(family.name) \(family.help)\n"
+                + "# TYPE matriarch_\(family.name) gauge\n"
+                + samples.map { $0.isEmpty ? "" : $0[index] }.joined()
         }.joined()
+    }
+
+    /// Its lines, for each family.
+    var samples: [String] {
+        Self.families.map { family in
+            family.samples(self).map { sample in
+                let labels = [("cluster", plan.cluster.rawValue)] + sample.labels
+                let text = labels.map { "\($0)=\"\(Self.escaped($1))\"" }.joined(separator: ",")
+                return "matriarch_\(family.name){\(text)} \(sample.value)\n"
+            }.joined()
+        }
     }
 
     private struct Sample {

@@ -7,6 +7,16 @@ extension ClusterStatus {
         }
         lines.append("")
         if !members.isEmpty { lines += table(style) + [""] }
+        let facts = facts
+        lines += facts.enumerated().map { index, fact in
+            let isRepeated = index > 0 && facts[index - 1].0 == fact.0
+            return (isRepeated ? "" : fact.0).padded(to: 12) + fact.1.safeForTerminal
+        }
+        return lines.map { $0 + "\n" }.joined()
+    }
+
+    /// What is said besides the members, and of what.
+    var facts: [(String, String)] {
         let isAsked = !look.topology.desired.hasClosedEtcd
         var facts = [("etcd", isAsked ? etcd.words : "not asked, as it needs a login")]
         if let postgres, postgres.made != nil || postgres.isOver {
@@ -26,11 +36,7 @@ extension ClusterStatus {
         }
         if let last { facts.append(("last change", words(of: last))) }
         facts += next.map { ("next", $0) }
-        lines += facts.enumerated().map { index, fact in
-            let isRepeated = index > 0 && facts[index - 1].0 == fact.0
-            return (isRepeated ? "" : fact.0).padded(to: 12) + fact.1.safeForTerminal
-        }
-        return lines.map { $0 + "\n" }.joined()
+        return facts
     }
 
     /// For a list of clusters.
@@ -38,16 +44,20 @@ extension ClusterStatus {
         style.paint(headline.safeForTerminal, verdict.paint) + "\n"
     }
 
-    private func table(_ style: Style) -> [String] {
-        let heads = ["member", "node", "role", "state", "lag", "image", ""]
-        let rows = members.map { member in
+    static let heads = ["member", "node", "role", "state", "lag", "image", ""]
+
+    var rows: [[String]] {
+        members.map { member in
             [
                 member.name.rawValue, member.node.rawValue, member.role, member.state,
                 member.role == "leader" ? "–" : member.lag?.rounded ?? "?", member.image,
                 member.remark ?? "",
             ].map(\.safeForTerminal)
         }
-        return style.table(heads, rows) { members[$0].isSound ? nil : .yellow }
+    }
+
+    private func table(_ style: Style) -> [String] {
+        style.table(Self.heads, rows) { members[$0].isSound ? nil : .yellow }
     }
 
     private func words(of entry: ApplyHistory.Entry) -> String {

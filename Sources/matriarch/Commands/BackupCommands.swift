@@ -65,17 +65,22 @@ struct BackupCommand: AsyncParsableCommand {
 
         func run() async throws {
             let desired = try await BackupCommand.withBackups(manifest)
-            let entry = Entry("backup verify") { BackupState.Proof(printed: $0)?.text }
-            let said = try await BackupCommand.perform(desired, as: entry) { look in
-                let copy = try RestoredCopy(in: look)
-                Console.complain(["restoring the newest backup on \(copy.node)"])
-                return (copy.node, try copy.prove())
-            }
-            let proof = BackupState.Proof(printed: said)?.text ?? "restored"
+            let proof = try await BackupCommand.prove(desired)
             Console.write("The newest backup is good: \(proof)".safeForTerminal + ".\n")
-            // Members remember for some minutes what is in the store.
-            _ = try await BackupCommand.perform(desired, Backups.lookAgain)
         }
+    }
+
+    /// - Returns: what came out.
+    static func prove(_ desired: Desired) async throws -> String {
+        let entry = Entry("backup verify") { BackupState.Proof(printed: $0)?.text }
+        let said = try await perform(desired, as: entry) { look in
+            let copy = try RestoredCopy(in: look)
+            Console.complain(["restoring the newest backup on \(copy.node)"])
+            return (copy.node, try copy.prove())
+        }
+        // Members remember for some minutes what is in the store.
+        _ = try? await perform(desired, Backups.lookAgain)
+        return BackupState.Proof(printed: said)?.text ?? "restored"
     }
 
     struct List: AsyncParsableCommand {

@@ -109,6 +109,12 @@ struct PlanCommand: AsyncParsableCommand {
         completion: .list(AcceptedHazards.allValueStrings))
     var accept: [AcceptedHazards] = []
 
+    @Option(
+        help: ArgumentHelp(
+            "Also say what matriarch watch would do by this policy.", valueName: "file"),
+        completion: .file(extensions: ["yaml", "yml"]))
+    var policy: String?
+
     @OptionGroup var writes: WriteOptions
 
     @Flag(
@@ -130,6 +136,7 @@ struct PlanCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        let policy = try policy.map(Policy.init(at:))
         let results = try await plans()
         let planned = results.compactMap { try? $0.result.get() }
         let unplanned = results.compactMap(\.unplanned)
@@ -150,6 +157,12 @@ struct PlanCommand: AsyncParsableCommand {
             format.print(
                 planned.map(\.told), unplanned, style: color.style(of: .output),
                 withManifest: !Console.isForOneReader, typed: manifest.typed)
+        }
+        for text in planned.compactMap({ policy?.text(on: $0.look) }) where !text.isEmpty {
+            let isForPeople = [.text, .markdown].contains(format) && output != "-"
+            Console.write(
+                format == .markdown ? "\n```\n\(text)```\n" : "\n" + text,
+                to: isForPeople ? .output : .errors)
         }
         try results.map(\.result).throwFailures()
         // An apply may be what mends it.
@@ -269,13 +282,7 @@ struct PlanCommand: AsyncParsableCommand {
 
     private func secrets(of entry: ManifestFiles.Entry) async throws -> Secrets? {
         guard !isWithoutSecrets else { return nil }
-        for case (let name, .command) in entry.desired.neededSecrets.sorted(by: { $0.key < $1.key })
-        where isWithoutCommands {
-            throw Failure(
-                "\(entry.desired.name): the secret \(name) comes from a command, which"
-                    + " --without-commands refuses. Take it from a variable or a file",
-                ending: .refused)
-        }
+        if isWithoutCommands { try entry.refuseCommands(by: "--without-commands") }
         return try await entry.secrets()
     }
 }

@@ -229,6 +229,9 @@ final class Controller: NodeShell, WebClient, NodeHolder {
             return world.controllers[number]?.isAlive == true && world.logsInto(node)
         }
         guard isWritten else { throw .unreachable("no route to host") }
+        if case .plain(let line) = command.script.input {
+            world.history.withLock { if $0.last != line { $0.append(line) } }
+        }
         return CommandResult(status: .exited(0))
     }
 

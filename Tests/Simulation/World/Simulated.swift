@@ -27,6 +27,8 @@ final class Simulated: Sendable {
     /// How long a probe takes.
     let latency: Duration
     let state: Mutex<State>
+    /// The lines that applies have left on the servers.
+    let history = Mutex<[String]>([])
 
     init(
         _ world: World, time: VirtualTime, latency: Duration = .milliseconds(60),

@@ -66,6 +66,8 @@ package struct ApplyHistory: Equatable, Sendable {
         commands.append(command)
     }
 
+    mutating func keepLatest() { (entries, commands) = (Array(entries.prefix(1)), []) }
+
     /// The apply that did all of a reviewed plan, by the same manifest.
     ///
     /// - Parameter manifest: its digest, as `Author` has it.

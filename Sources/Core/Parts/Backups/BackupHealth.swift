@@ -91,6 +91,21 @@ struct BackupHealth: Sendable {
     private func seconds(since moment: Int64) -> Int64 { max(0, now - moment) }
 }
 
+extension Look {
+    /// A day before `verify` would miss a proof, so that a daily window is in time. After one that failed, another
+    /// backup has to come first.
+    var needsProof: Bool {
+        guard let health = BackupHealth(topology.desired, observed),
+            let newest = health.state.newest,
+            !health.state.isIncomplete
+        else { return false }
+        guard let proof = health.state.proof else { return true }
+        let life = health.backups.verify.wholeSeconds
+        return proof.failure == nil
+            ? health.now - proof.began > life - min(86_400, life / 2) : newest.ended > proof.began
+    }
+}
+
 // MARK: - For status
 
 extension BackupHealth {

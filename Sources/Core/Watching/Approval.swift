@@ -1,0 +1,92 @@
+import LibCrypto
+
+/// Somebody's signed word that one plan may be applied, once.
+package struct Approval: Hashable, Sendable {
+    var who: String
+    var cluster: ClusterName
+    /// As `Look.seal` has it.
+    var plan: String
+    /// Seconds since 1970.
+    var time: Int64
+
+    /// A week, in seconds.
+    static let life: Int64 = 7 * 86_400
+
+    /// What is written into a commit.
+    static func words(for look: Look) -> String { "Approve: \(look.plan.cluster) \(look.seal)" }
+
+    func counts(at now: Int64) -> Bool { (now - Self.life...now + 600).contains(time) }
+}
+
+extension Look {
+    /// The plan's id, and more digits. Whoever proposes two manifests could find two with the same twelve, and
+    /// the id says nothing of which servers are meant.
+    var seal: String {
+        let plan = ReviewedPlan(plan, in: topology)
+        // Those depend on the machine that plans.
+        let nodes = plan.nodes.mapValues { fields in
+            JSONValue.object(fields.filter { !["host_key", "known_hosts"].contains($0.key) })
+        }
+        let steps = plan.steps.map { JSONValue.array([.string($0.id), .object($0.fields)]) }
+        return "\(plan.identity)-\(Self.digest(.array([.object(nodes)] + steps)).prefix(20))"
+    }
+
+    /// By step: what it does, and to which servers, whatever comes before it. What is left of a plan has the same.
+    var deeds: [StepID: String] {
+        let nodes = JSONValue.array(topology.desired.nodes.map(\.reach))
+        return ReviewedPlan(plan, in: topology).steps.reduce(into: [:]) { deeds, step in
+            let fields = step.fields.filter { name, _ in
+                name.hasPrefix("action.") || name.hasPrefix("contents.") || name.hasSuffix(" to")
+                    || ["hazards", "disruption"].contains(name)
+            }
+            deeds[StepID(step.id)] = Self.digest(
+                .array([nodes, .string(step.id), .object(fields)]))
+        }
+    }
+
+    /// What is behind the names of its images.
+    var digests: Set<String> {
+        Set(
+            plan.pins.values.flatMap(\.images).compactMap { image, digest in
+                digest.map { "\(image) \($0)" }
+            })
+    }
+
+    private static func digest(_ value: JSONValue) -> String {
+        Digest.sha256(value.canonicalBytes).prefix(16).hexadecimal
+    }
+}
+
+/// What `source.sh` says of a repository, and of the approvals beside the manifests.
+package struct SourceAnswer: Sendable {
+    package var approvals: [Approval] = []
+    /// Why the newest commit is not the one that is checked out.
+    package var problems: [String] = []
+    /// Approvals that don't count.
+    package var notes: [String] = []
+    /// All files of one commit are there.
+    package var isWhole = false
+
+    package static let script = String(decoding: PackageResources.source_sh, as: UTF8.self)
+
+    package init(_ output: [UInt8]) {
+        for line in String(decoding: output, as: UTF8.self).split(whereSeparator: \.isNewline) {
+            let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
+            let rest = words.dropFirst().joined(separator: " ").cut(toBytes: 400).safeForTerminal
+            switch words.first {
+            case "whole": isWhole = true
+            case "problem": problems.append(rest)
+            case "note": notes.append(rest)
+            case "approval":
+                guard words.count == 5, let time = Moments.seconds(of: words[4]) else {
+                    notes.append("an approval is not of the form CLUSTER PLAN TIME: \(rest)")
+                    continue
+                }
+                approvals.append(
+                    Approval(
+                        who: words[1], cluster: ClusterName(words[2]), plan: words[3], time: time))
+            default: break
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+import LibYAML
+
+/// What `watch` may do by itself. Without one it only looks.
+package struct Policy: Sendable {
+    /// What a step is, by what it costs.
+    enum Kind: String, CaseIterable, Sendable {
+        case repair, harmless, replicaRestart, writePause
+
+        init(_ step: Step) {
+            let isBroken = step.causes.allSatisfy { if case .broken = $0 { true } else { false } }
+            switch (step.action, step.disruption) {
+            case (_, .writePause), (_, .outage), (_, .dataLoss): self = .writePause
+            // These bring nothing of the manifest to a server.
+            case (.container(.start, _, _), _) where isBroken,
+                (.container(.restart, _, _), _) where isBroken:
+                self = .repair
+            case (_, .replicaRestart): self = .replicaRestart
+            case (_, .none): self = .harmless
+            }
+        }
+    }
+
+    /// What a step waits for. One that has none is applied now.
+    enum Need: String, CaseIterable, Sendable { case approval, window }
+
+    /// For one cluster.
+    struct Terms: Sendable {
+        /// `nil`: nothing is applied.
+        var answers: [Kind: Set<Need>]?
+        var windows = Windows()
+
+        func needs(of step: Step) -> Set<Need> {
+            let isGrave = !step.hazards.isEmpty || step.disruption > .writePause
+            return (answers?[Kind(step)] ?? [.approval]).union(isGrave ? [.approval] : [])
+        }
+    }
+
+    package var every = Duration.seconds(120)
+    package var timeZone = "UTC"
+    /// Files of allowed signers, as the policy names them.
+    package var approvers: String?
+    package var committers: String?
+    package var runsSecretCommands = false
+    private var usual = Terms()
+    private var clusters: [ClusterName: Terms] = [:]
+
+    package init() {}
+
+    func terms(of cluster: ClusterName) -> Terms { clusters[cluster] ?? usual }
+}
+
+extension Policy {
+    package struct Problems: Error {
+        package var all: [Problem]
+    }
+
+    package init(_ bytes: [UInt8], file: String) throws(Problems) {
+        let stream = YAMLStream.parse(bytes)
+        var problems = stream.problems.map { Problem(file, $0.mark, $0.found, hint: $0.hint) }
+        let documents = stream.documents.filter { !$0.isNull }
+        guard problems.isEmpty, documents.count == 1, let document = documents.first,
+            document.size <= 20_000
+        else {
+            let other = Problem(
+                file, .start, "this is no policy", expected: "one document of at most 20000 values")
+            throw Problems(all: problems.isEmpty ? [other] : problems)
+        }
+        var validator = Validator(file: file)
+        validator.check(document, .object(Self.shape), path: "", place: document.mark)
+        problems = validator.problems
+        let root = View(document, at: document.mark)
+        every = root["every"].duration ?? every
+        if !(.seconds(5) ... .seconds(3600)).contains(every) {
+            problems.append(
+                Problem(file, root["every"].mark, "every is \(every.text)", expected: "5s to 1h"))
+        }
+        guard problems.isEmpty else { throw Problems(all: Array(problems.prefix(20))) }
+        timeZone = root["timeZone"].text ?? timeZone
+        (approvers, committers) = (root["approvers"].text, root["committers"].text)
+        runsSecretCommands = root["secretCommands"].bool ?? false
+        usual = Self.terms(root, over: Terms())
+        for (name, view) in root["clusters"].entries {
+            clusters[ClusterName(name)] = Self.terms(view, over: usual)
+        }
+    }
+
+    private static func terms(_ view: View, over usual: Terms) -> Terms {
+        var terms = usual
+        if view["apply"].isPresent {
+            terms.answers = view["apply"].isMapping ? usual.answers ?? [:] : nil
+        }
+        for (key, answer) in view["apply"].entries {
+            guard let kind = Kind(rawValue: key) else { continue }
+            terms.answers?[kind] = Set(answer.texts.compactMap(Need.init))
+        }
+        let windows = view["windows"]
+        if windows["allow"].isPresent {
+            terms.windows.allow = windows["allow"].texts.compactMap(Windows.Span.init)
+        }
+        terms.windows.deny += windows["deny"].texts.compactMap(Windows.Span.init)
+        return terms
+    }
+
+    private static let shape = ObjectShape(
+        keys: [
+            Key("apiVersion", .words(["matriarch/v1"]), isRequired: true),
+            Key("kind", .words(["Policy"]), isRequired: true),
+            Key("every", .duration), Key("timeZone", .text(.word)),
+            Key("approvers", .text(.argument)), Key("committers", .text(.argument)),
+            Key("secretCommands", .boolean),
+            Key(
+                "clusters",
+                .map(keys: .name, values: .object(ObjectShape(keys: termKeys)), atLeast: 0)),
+        ] + termKeys)
+
+    private static let termKeys: [Key] = {
+        let needs = Need.allCases.map(\.rawValue)
+        let answer = Shape.choice([.words(["now"] + needs), .list(of: .words(needs), atLeast: 1)])
+        let span = Shape.text(
+            TextRule(
+                expectation:
+                    "days, hours or both, such as Mon-Fri 02:00-04:00 or 2026-12-24..2027-01-02",
+                maximumLength: 100, accepts: { Windows.Span($0) != nil }))
+        let spans = Shape.choice([span, .list(of: span, atLeast: 1)])
+        let answers = ObjectShape(keys: Kind.allCases.map { Key($0.rawValue, answer) })
+        return [
+            Key("apply", .choice([.object(answers), .words(["never"])])),
+            Key("windows", .object(ObjectShape(keys: [Key("allow", spans), Key("deny", spans)]))),
+        ]
+    }()
+
+    /// What it says of each step of a plan, for whoever reviews that.
+    package func text(on look: Look) -> String {
+        let (plan, terms) = (look.plan, terms(of: look.plan.cluster))
+        guard !plan.steps.isEmpty else { return "" }
+        guard terms.answers != nil else {
+            return "By the policy, nothing of \(plan.cluster) is applied.\n"
+        }
+        let groups = Dictionary(grouping: plan.steps) { step in
+            let needs = terms.needs(of: step).union(plan.isAbsent ? [.approval] : [])
+            return needs.isEmpty ? "now" : needs.map(\.rawValue).sorted().joined(separator: " and ")
+        }
+        var lines = ["By the policy, for \(plan.cluster):"]
+        lines += groups.sorted { $0.key < $1.key }.map { answer, steps in
+            "  \(answer): " + steps.map(\.id.rawValue).joined(separator: ", ")
+        }
+        if groups.keys.contains(where: { $0.holds("window") }), !terms.windows.words.isEmpty {
+            lines.append("The windows, in \(timeZone): \(terms.windows.words)")
+        }
+        if groups.keys.contains(where: { $0.holds("approval") }) {
+            lines.append(
+                plan.isWithoutSecrets
+                    ? "Only a plan with secrets has the id that is to be approved."
+                    : "Until it is approved, only repairs go ahead. \(Approval.words(for: look))")
+        }
+        return lines.map { $0.safeForTerminal + "\n" }.joined()
+    }
+}

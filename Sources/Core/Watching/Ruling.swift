@@ -1,0 +1,197 @@
+/// What `watch` does about one plan at one moment. It is decided here, and nowhere else.
+struct Ruling: Sendable {
+    enum State: String, CaseIterable, Sendable {
+        case matches, differs, blocked, approval, window, busy, applying, failed, unknown
+    }
+
+    var state: State
+    var sentence: String
+    /// What is applied now: the plan, or a part of it.
+    var part: Look?
+    var options = PlanOptions()
+    /// By which it goes ahead.
+    var grant: Grant?
+}
+
+/// An approval whose plan was begun. What is left of that plan needs no other one.
+struct Grant: Equatable, Sendable, Codable {
+    var who: String
+    var time: Int64
+    var manifest: String
+    var deeds: Set<String>
+    var digests: Set<String>
+}
+
+/// All that a ruling rests on.
+struct Hearing {
+    let look: Look
+    let order: Watcher.Order
+    let notes: Watcher.Notes
+    /// The latest first, with those of this process that no server has.
+    let applies: [ApplyHistory.Entry]
+    let now: Int64
+    /// It is, and stays so for a while.
+    let isOpen: Bool
+    /// The plan without some of its steps, and without what follows them.
+    let narrowed: (PlanOptions) -> Look?
+
+    /// Whom the history names for the applies of a controller.
+    static let actor = "matriarch watch"
+
+    private var plan: Plan { look.plan }
+    private var terms: Policy.Terms { order.policy.terms(of: plan.cluster) }
+
+    var ruling: Ruling {
+        if let running = applies.first(where: \.isRunning) {
+            return Ruling(
+                state: .busy, sentence: "An apply of \(running.record.author.who) is at work.")
+        }
+        if plan.isEmpty {
+            return look.unseen.isEmpty
+                ? Ruling(
+                    state: .matches,
+                    sentence: "Nothing to apply." + (order.handicap.map { " \($0)" } ?? ""))
+                : Ruling(state: .unknown, sentence: "Nothing to apply on the servers that answer.")
+        }
+        if let blocker = plan.blockers.first {
+            return Ruling(
+                state: .blocked,
+                sentence:
+                    "Its plan is blocked. \(blocker.object): \(blocker.seen). \(blocker.remedy)")
+        }
+        guard terms.answers != nil, !plan.isWithoutSecrets else {
+            return Ruling(
+                state: .differs,
+                sentence:
+                    "\(subject) not applied. \(order.handicap ?? "This controller only looks.")")
+        }
+        var ruling = weigh(doubt)
+        if let part = ruling.part, isRepeated(part, since: ruling.grant?.time ?? 0) {
+            ruling = weigh(
+                Doubt(
+                    text: "the same steps were applied twice, and are needed again",
+                    holdsRepairs: true))
+        }
+        return ruling
+    }
+
+    private var subject: String { "Its plan of \(plural(plan.steps.count, "step")) is" }
+
+    private func weigh(_ doubt: Doubt?) -> Ruling {
+        let (terms, isOpen) = (terms, isOpen)
+        let asking = plan.steps.filter { terms.needs(of: $0).contains(.approval) }
+        let isAsking = doubt != nil || !asking.isEmpty
+        let grant = isAsking ? approved ?? (doubt == nil ? continued : nil) : nil
+        let isWaiting = !isOpen && plan.steps.contains { terms.needs(of: $0).contains(.window) }
+        var ruling: Ruling
+        if let handicap = order.handicap {
+            ruling = Ruling(state: .differs, sentence: "\(subject) not applied. \(handicap)")
+        } else if isAsking, grant == nil {
+            let cause = doubt.map { ", as \($0.text)" } ?? ""
+            ruling = Ruling(
+                state: .approval,
+                sentence: "\(subject) waiting for approval\(cause). \(Approval.words(for: look))")
+        } else if isWaiting {
+            ruling = Ruling(
+                state: .window,
+                sentence:
+                    "\(subject) waiting for a window (\(order.policy.timeZone)): \(terms.windows.words)."
+            )
+        } else {
+            return Ruling(
+                state: .applying, sentence: "\(subject) being applied.", part: look, grant: grant)
+        }
+        guard doubt?.holdsRepairs != true else { return ruling }
+        // A plan that is to be approved stays whole: what is left of it would have another id.
+        let isWhole = isAsking || order.handicap != nil
+        ruling.options.leavesOut = { step in
+            isWhole && Policy.Kind(step) != .repair
+                || !terms.needs(of: step).isSubset(of: isOpen ? [.window] : [])
+        }
+        ruling.part = narrowed(ruling.options).flatMap { $0.plan.steps.isEmpty ? nil : $0 }
+        return ruling
+    }
+
+    // MARK: - Approvals
+
+    private var approved: Grant? {
+        let seal = look.seal
+        let approval = order.approvals.filter {
+            $0.cluster == plan.cluster && $0.plan == seal && $0.counts(at: now)
+        }
+        .max { $0.time < $1.time }
+        guard let approval, !isRepeated(look, since: approval.time),
+            !tries(of: look, since: approval.time).contains(where: \.isCompleted)
+        else { return nil }
+        return Grant(
+            who: approval.who, time: approval.time, manifest: order.manifest,
+            deeds: Set(look.deeds.values),
+            digests: look.digests)
+    }
+
+    private var continued: Grant? {
+        guard let grant = notes.grant, grant.manifest == order.manifest,
+            now - grant.time < Approval.life,
+            look.digests.isSubset(of: grant.digests)
+        else { return nil }
+        let deeds = look.deeds
+        let isCovered = plan.steps.allSatisfy {
+            !terms.needs(of: $0).contains(.approval) || grant.deeds.contains(deeds[$0.id] ?? "")
+        }
+        return isCovered ? grant : nil
+    }
+
+    // MARK: - What is for a person, whatever the policy says
+
+    private struct Doubt {
+        var text: String
+        var holdsRepairs: Bool
+    }
+
+    private var doubt: Doubt? {
+        if plan.isAbsent {
+            return Doubt(text: "nothing of the cluster is there", holdsRepairs: true)
+        }
+        // An approval is a person's word, too, and ends the doubt.
+        guard let last = applies.map(\.record).first(where: { $0.author.actor != Self.actor }),
+            last.author.actor?.hasPrefix(Self.actor) != true,
+            last.began > max(order.editedAt, notes.settledAt)
+        else { return nil }
+        let verbs = Set((last.ending?.steps ?? []).map { $0.id.rawVerb })
+        let rows = [
+            (!last.isCompleted, "did not finish an apply", true),
+            (verbs.contains("stop") && !verbs.contains("start"), "has stopped containers", true),
+            (
+                last.author.manifestDigest != order.manifest,
+                "has applied another manifest since this one was edited", false
+            ),
+        ]
+        return rows.first { $0.0 }.map {
+            Doubt(text: "\(last.author.who) \($0.1)", holdsRepairs: $0.2)
+        }
+    }
+
+    /// A fault of the comparison, or of the cluster, would be repeated every few minutes.
+    private func isRepeated(_ look: Look, since approval: Int64) -> Bool {
+        let isRepair = look.plan.steps.allSatisfy { Policy.Kind($0) == .repair }
+        let tries = tries(of: look, since: max(approval, now - (isRepair ? 1 : 7) * 86_400))
+        return tries.count { $0.ending != nil && $0.ending?.outcome != "interrupted" } >= 2
+    }
+
+    private func tries(of look: Look, since moment: Int64) -> [ApplyRecord] {
+        let plan = ReviewedPlan(look.plan, in: look.topology).identity
+        return applies.map(\.record).filter {
+            $0.plan == plan && $0.author.manifestDigest == order.manifest && $0.began >= moment
+        }
+    }
+}
+
+extension ApplyRecord {
+    var began: Int64 { Moments.seconds(of: startedAt) ?? 0 }
+    fileprivate var isCompleted: Bool { ending?.outcome == RunOutcome.completed.key }
+}
+
+extension String {
+    /// Of a step's id.
+    fileprivate var rawVerb: String { String(prefix { $0 != ":" }) }
+}

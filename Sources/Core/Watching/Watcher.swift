@@ -1,0 +1,263 @@
+import FoundationEssentials
+import Synchronization
+
+/// One cluster under `watch`: look, rule, apply what the ruling allows, and tell what has changed.
+package final class Watcher: Sendable {
+    /// What a round goes by.
+    package struct Order: Sendable {
+        package var policy: Policy
+        /// Its digest, as `Author` has it.
+        package var manifest: String
+        /// When its file changed, in seconds since 1970.
+        package var editedAt: Int64
+        package var approvals: [Approval]
+        /// Why no more than repairs can be applied, as a sentence.
+        package var handicap: String?
+
+        package init(
+            _ policy: Policy, manifest: String, editedAt: Int64, approvals: [Approval],
+            handicap: String? = nil
+        ) {
+            (self.policy, self.manifest, self.editedAt) = (policy, manifest, editedAt)
+            (self.approvals, self.handicap) = (approvals, handicap)
+        }
+    }
+
+    /// What outlives the process. Without it, something is told again, or asks for another approval.
+    struct Notes: Equatable, Sendable, Codable {
+        /// The answer that was told last.
+        var told: String?
+        /// The plan was empty after the apply that began then.
+        var settledAt: Int64 = 0
+        var grant: Grant?
+    }
+
+    private struct State {
+        var notes = Notes()
+        var sight: WatchSight
+        var history: HistoryReport?
+        /// Its own, in case no server has them.
+        var applies: [ApplyHistory.Entry] = []
+        var logged: String?
+        /// What its last apply came to, until that is told.
+        var outcome: String?
+        var provenAt: Int64 = 0
+        var apply: WatchedApply?
+        var isStopping = false
+    }
+
+    private let state: Mutex<State>
+
+    /// - Parameter notes: as an earlier process has kept them.
+    package init(_ cluster: ClusterName, notes: [UInt8]? = nil) {
+        let kept = notes.flatMap { try? JSONDecoder().decode(Notes.self, from: Data($0)) }
+        state = Mutex(State(notes: kept ?? Notes(), sight: WatchSight(cluster)))
+    }
+
+    package var sight: WatchSight {
+        state.withLock { state in
+            var sight = state.sight
+            sight.progress = state.apply?.lines ?? []
+            return sight
+        }
+    }
+
+    /// Running steps end, and nothing new begins.
+    package func stop() {
+        state.withLock { state in
+            state.isStopping = true
+            state.apply?.stop()
+        }
+    }
+
+    /// - Returns: whether a backup is to be proven now.
+    package func round(_ order: Order, in world: some WatchedWorld) async -> Bool {
+        do {
+            let session = world.session(PlanOptions())
+            var look = try await session.look(asking: [.applies])
+            let terms = order.policy.terms(of: look.plan.cluster)
+            let other =
+                terms.answers == nil
+                ? nil : await world.otherController(look, for: order.policy.every * 3)
+            var ruling = await rule(on: look, session, order, world)
+            if ruling.part != nil, other == nil, look.transition != nil {
+                look = try await session.lookAtRest(toAct: true) { _ in }
+                ruling = await rule(on: look, session, order, world)
+            }
+            var isActing = other == nil && ruling.part != nil
+            if isActing { isActing = await world.takeTurn() }
+            if isActing {
+                show(look, ruling, other, world)
+                let failure = await apply(ruling, terms, world)
+                look = try await session.look(asking: [.applies])
+                ruling = await rule(on: look, session, order, world, anew: true)
+                if let failure, ruling.state == .applying {
+                    (ruling.state, ruling.sentence) = (.failed, "It is tried again. \(failure)")
+                }
+            }
+            if ruling.state == .applying {
+                (ruling.state, ruling.sentence) = (.busy, "Its plan is next.")
+            }
+            show(look, ruling, other, world)
+            await tell(in: world, isSilent: other != nil)
+            return other == nil && terms.answers != nil && ruling.state != .busy
+                && isProofDue(look, terms, world)
+        } catch {
+            await fail(error.lines(about: sight.cluster).joined(separator: " "), in: world)
+            return false
+        }
+    }
+
+    /// No look came about.
+    package func fail(_ reason: String, in world: some WatchedWorld) async {
+        state.withLock { $0.sight.fail(reason, at: world.now) }
+        await tell(in: world, isSilent: false)
+    }
+
+    private func rule(
+        on look: Look, _ session: PlanningSession, _ order: Order, _ world: some WatchedWorld,
+        anew: Bool = false
+    ) async -> Ruling {
+        var history = state.withLock { $0.history }
+        let latest = look.observed.lastApplies?.entries.first
+        let known = history?.history.entries.first
+        if anew || history == nil || !look.plan.isEmpty || latest?.record != known?.record
+            || known?.isRunning == true
+        {
+            history = await world.history()
+        }
+        let recorded = history?.history.entries ?? []
+        let (notes, own) = state.withLock { state in
+            if let history { state.sight.history = HistoryText.render(history) }
+            // The latest one tells whether there are others since.
+            state.history = history.map { $0.onlyLatest }
+            return (state.notes, state.applies)
+        }
+        let ids = Set(recorded.map(\.record.author.apply))
+        let applies = (recorded + own.filter { !ids.contains($0.record.author.apply) })
+            .sorted { $0.record.began > $1.record.began }
+        let ruling = Hearing(
+            look: look, order: order, notes: notes, applies: applies, now: world.now,
+            isOpen: world.staysOpen(order.policy.terms(of: look.plan.cluster).windows)
+        ) { try? session.replanned(look, options: $0) }.ruling
+        if ruling.state == .matches {
+            note(in: world) { notes in
+                notes.grant = nil
+                notes.settledAt = max(
+                    notes.settledAt, min(applies.first?.record.began ?? 0, world.now))
+            }
+        }
+        return ruling
+    }
+
+    /// - Returns: why it did not end well.
+    private func apply(_ ruling: Ruling, _ terms: Policy.Terms, _ world: some WatchedWorld) async
+        -> String?
+    {
+        guard let part = ruling.part, var author = try? world.author() else { return nil }
+        author.actor = Hearing.actor + (ruling.grant.map { ", approved by \($0.who)" } ?? "")
+        let cluster = part.plan.cluster
+        let user = WatchedApply(clock: { world.now }, log: { world.log("\(cluster): \($0)") })
+        let isStopping = state.withLock { state in
+            state.apply = user
+            (state.sight.state, state.sight.sentence) = (
+                .applying, "\(plural(part.plan.steps.count, "step")) of its plan are being applied."
+            )
+            return state.isStopping
+        }
+        if isStopping { return nil }
+        if let grant = ruling.grant { note(in: world) { $0.grant = grant } }
+        var engine = world.engine(world.session(ruling.options), for: user)
+        let (effects, timed) = (
+            engine.effects,
+            part.plan.steps.filter { terms.needs(of: $0).contains(.window) }.map(\.action)
+        )
+        engine.effects = { blueprint in
+            WindowedEffects(base: effects(blueprint), apply: user) { action in
+                !timed.contains(action) || terms.windows.isOpen(at: world.local(world.now))
+            }
+        }
+        var record = ApplyRecord(
+            author: author, cluster: cluster.rawValue,
+            plan: ReviewedPlan(part.plan, in: part.topology).identity,
+            stepCount: part.plan.steps.count, startedAt: Moments.text(of: world.now))
+        var failure: String?
+        do {
+            try await engine.apply(
+                part,
+                ApplyRequest(
+                    .answered, accepted: part.plan.hazards, patience: .zero, author: author))
+        } catch {
+            failure = error.lines(about: cluster).joined(separator: " ")
+        }
+        guard let report = user.report else { return failure }
+        record.ending = ApplyRecord.Ending(report, at: Moments.text(of: world.now))
+        record.ending?.steps = []
+        let end = record.ending?.outcome ?? ""
+        if ruling.grant != nil, end == RunOutcome.completed.key {
+            note(in: world) { $0.grant = nil }
+        }
+        state.withLock { state in
+            state.applies =
+                state.applies.suffix(9) + [ApplyHistory.Entry(record: record, nodes: [])]
+            state.sight.applies[end, default: 0] += 1
+            state.outcome =
+                "Plan \(record.plan) of \(plural(record.stepCount, "step")): \(end)"
+                + (record.ending?.reason.map { ", as \($0)." } ?? ".")
+        }
+        return failure
+    }
+
+    private func isProofDue(_ look: Look, _ terms: Policy.Terms, _ world: some WatchedWorld) -> Bool
+    {
+        guard look.needsProof, world.staysOpen(terms.windows) else { return false }
+        // One that ends without a word in the store is not repeated at once.
+        return state.withLock { !$0.isStopping && abs(world.now - $0.provenAt) > 6 * 3600 }
+    }
+
+    /// A proof begins.
+    package func proves(at now: Int64) { state.withLock { $0.provenAt = now } }
+
+    // MARK: - Telling
+
+    private func show(_ look: Look, _ ruling: Ruling, _ other: String?, _ world: some WatchedWorld)
+    {
+        state.withLock { $0.sight.show(look, ruling, other: other, at: world.now) }
+    }
+
+    /// Once for each answer, and again until somebody has heard it.
+    private func tell(in world: some WatchedWorld, isSilent: Bool) async {
+        let (sight, outcome, told, logged) = state.withLock {
+            ($0.sight, $0.outcome, $0.notes.told, $0.logged)
+        }
+        guard sight.state != .busy || outcome != nil || sight.isDown else { return }
+        let (answer, text) = (sight.answer, sight.text(after: outcome))
+        if answer != logged || outcome != nil { world.log(text) }
+        state.withLock { $0.logged = answer }
+        // The elected one tells. Should this one follow it, it tells what is not well.
+        if isSilent { return note(in: world) { $0.told = nil } }
+        guard outcome != nil || answer != told else { return }
+        if outcome != nil || told != nil || !sight.isCalm {
+            guard await world.notify(sight.json(text)) else { return }
+        }
+        state.withLock { $0.outcome = nil }
+        note(in: world) { $0.told = answer }
+    }
+
+    private func note(in world: some WatchedWorld, _ change: (inout Notes) -> Void) {
+        let old = state.withLock { $0.notes }
+        var new = old
+        change(&new)
+        guard new != old else { return }
+        state.withLock { [new] in $0.notes = new }
+        if let data = try? JSONEncoder().encode(new) { world.keep(notes: Array(data)) }
+    }
+}
+
+extension HistoryReport {
+    fileprivate var onlyLatest: HistoryReport {
+        var report = self
+        report.history.keepLatest()
+        return report
+    }
+}

@@ -1,0 +1,210 @@
+import Adapters
+import Core
+import Glibc
+import Synchronization
+
+/// Begins a round for each cluster that is not in one. So a long apply, or a server that is down, holds up no other.
+final class WatchLoop: Sendable {
+    /// Looks at the same time; and applies and proofs.
+    private static let mostLooks = 8, mostActs = 4
+
+    private struct State {
+        var source: WatchSource
+        var watchers: [ClusterName: Watcher] = [:]
+        /// Whose round is to come, and whose has not ended.
+        var waiting: [ClusterName] = []
+        var visited: Set<ClusterName> = []
+        var proving: Set<ClusterName> = []
+        var acting: Set<ClusterName> = []
+        /// By what has it.
+        var troubles: [String: String] = [:]
+        var readAt = ContinuousClock.now
+        var isWanted = false
+        var isStopping = false
+    }
+
+    private let state: Mutex<State>
+    private let wakes: AsyncStream<Void>
+    private let wake: AsyncStream<Void>.Continuation
+    /// In elections. After a restart it is the same.
+    let name: String
+
+    init(_ source: WatchSource) {
+        state = Mutex(State(source: source))
+        (wakes, wake) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        name = "\(SSHUser.current().facts.hostName):\(source.folder)"
+    }
+
+    /// - Returns: whether all is well and as declared.
+    func run(once: Bool) async -> Bool {
+        let (interrupts, interrupt) = AsyncStream.makeStream(of: Void.self)
+        let signals = SignalWatch.interrupts(interrupt)
+        defer { signals.cancel() }
+        take(state.withLock { $0.source }, before: [])
+        await withDiscardingTaskGroup { group in
+            group.addTask { for await _ in interrupts { self.stop() } }
+            if !once { group.addTask { await self.readAgainAndAgain() } }
+            for await _ in wakes {
+                for (cluster, watcher) in next() {
+                    group.addTask { await self.visit(cluster, watcher) }
+                }
+                // A proof goes on without us, and its result is in the store.
+                let isOver = state.withLock {
+                    $0.visited.isEmpty
+                        && ($0.isStopping || once && $0.waiting.isEmpty && $0.proving.isEmpty)
+                }
+                if isOver { break }
+            }
+            group.cancelAll()
+        }
+        return state.withLock {
+            $0.source.problems.isEmpty && $0.troubles.isEmpty
+                && $0.watchers.values.allSatisfy(\.sight.isCalm)
+        }
+    }
+
+    /// By a clock that does not jump. However often it is asked to look, it does so every five seconds at most.
+    private func readAgainAndAgain() async {
+        while (try? await Task.sleep(for: .seconds(1))) != nil {
+            let due = state.withLock { state -> WatchSource? in
+                let past = state.readAt.duration(to: .now)
+                guard past >= (state.isWanted ? .seconds(5) : state.source.policy.every) else {
+                    return nil
+                }
+                (state.readAt, state.isWanted) = (.now, false)
+                return state.source
+            }
+            guard var source = due else { continue }
+            let before = source.problems
+            await source.read()
+            take(source, before: before)
+        }
+    }
+
+    private func take(_ source: WatchSource, before: [String]) {
+        Console.complain(source.problems.filter { !before.contains($0) })
+        if source.problems != before {
+            let text =
+                source.problems.first.map { "matriarch watch: \($0)" }
+                ?? "matriarch watch reads all that it needs again"
+            Task {
+                _ = await notify(
+                    .object(["state": .string("source"), "text": .string(text.safeForTerminal)]))
+            }
+        }
+        state.withLock { state in
+            state.source = source
+            state.watchers = state.watchers.filter {
+                source.clusters[$0.key] != nil || state.visited.contains($0.key)
+            }
+            for name in source.clusters.keys where state.watchers[name] == nil {
+                state.watchers[name] = Watcher(
+                    name, notes: try? LocalFile.read("\(source.folder)/\(name).json"))
+            }
+            // Who has waited longest stays first.
+            let known = state.visited.union(state.waiting)
+            state.waiting += source.clusters.keys.filter { !known.contains($0) }.sorted()
+        }
+        wake.yield()
+    }
+
+    private func next() -> [(WatchSource.Cluster, Watcher)] {
+        state.withLock { state in
+            var next: [(WatchSource.Cluster, Watcher)] = []
+            while !state.isStopping, !state.waiting.isEmpty,
+                state.visited.subtracting(state.acting).count < Self.mostLooks
+            {
+                let name = state.waiting.removeFirst()
+                guard let cluster = state.source.clusters[name], let watcher = state.watchers[name]
+                else { continue }
+                state.visited.insert(name)
+                next.append((cluster, watcher))
+            }
+            return next
+        }
+    }
+
+    private func visit(_ cluster: WatchSource.Cluster, _ watcher: Watcher) async {
+        let desired = cluster.entry.desired
+        let isProofDue = await WatchedServers.round(
+            of: watcher, cluster, in: state.withLock { $0.source.folder }, self)
+        let proves = state.withLock { state in
+            state.visited.remove(desired.name)
+            state.acting.remove(desired.name)
+            return isProofDue && state.acting.count + state.proving.count < Self.mostActs - 1
+                && state.proving.insert(desired.name).inserted
+        }
+        wake.yield()
+        guard proves else { return }
+        watcher.proves(at: Moment.seconds)
+        Task {
+            do {
+                log(
+                    "\(desired.name): the newest backup is good: \(try await BackupCommand.prove(desired))"
+                )
+            } catch {
+                Failure([error]).lines.forEach(log)
+            }
+            state.withLock { _ = $0.proving.remove(desired.name) }
+            wake.yield()
+        }
+    }
+
+    private func stop() {
+        log("Running steps end, and nothing new begins.")
+        state.withLock { state in
+            state.isStopping = true
+            for watcher in state.watchers.values { watcher.stop() }
+        }
+        wake.yield()
+    }
+
+    // MARK: - For rounds
+
+    func takeTurn(_ cluster: ClusterName) -> Bool {
+        defer { wake.yield() }
+        return state.withLock {
+            $0.acting.count + $0.proving.count < Self.mostActs && $0.acting.insert(cluster).inserted
+        }
+    }
+
+    func log(_ line: String) { Console.write("\(Moment.now) \(line.safeForTerminal)\n") }
+
+    func notify(_ news: JSONValue) async -> Bool {
+        guard let address = Console.variable("MATRIARCH_WEBHOOK"), !address.isEmpty else {
+            return true
+        }
+        let reason = await Webhook.send(news, to: Secret(address))
+        has(reason.map { "the webhook was not told, as \($0)" }, with: "webhook")
+        return reason == nil
+    }
+
+    /// Said once, and shown for as long as it lasts.
+    func has(_ trouble: String?, with subject: String) {
+        let isNew = state.withLock { state in
+            defer { state.troubles[subject] = trouble }
+            return state.troubles[subject] == nil
+        }
+        if isNew, let trouble { Console.complain([trouble]) }
+    }
+
+    // MARK: - For HTTP
+
+    func answer(_ method: String, _ path: String) -> WatchPages.Page {
+        if method == "POST", path == "/look" {
+            state.withLock { $0.isWanted = true }
+            return WatchPages.Page(202, text: "it looks\n")
+        }
+        guard ["GET", "HEAD"].contains(method) else {
+            return WatchPages.Page(405, text: "nothing can be changed here\n")
+        }
+        let pages = state.withLock { state in
+            WatchPages(
+                state.watchers.values.map(\.sight),
+                problems: state.source.problems + state.troubles.values.sorted(),
+                isAlive: state.readAt.duration(to: .now) < state.source.policy.every + .seconds(600)
+            )
+        }
+        return pages[path]
+    }
+}

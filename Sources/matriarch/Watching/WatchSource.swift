@@ -1,0 +1,165 @@
+import Adapters
+import Core
+import Glibc
+import LibCrypto
+
+/// What `watch` goes by: the policy, the manifests and the approvals, as they were last read well.
+struct WatchSource: Sendable {
+    private let command: WatchCommand
+    /// Of this controller alone.
+    let folder: String
+    private(set) var policy = Policy()
+    private(set) var clusters: [ClusterName: Cluster] = [:]
+    private(set) var problems: [String] = []
+
+    struct Cluster: Sendable {
+        var entry: ManifestFiles.Entry
+        var order: Watcher.Order
+    }
+
+    /// - Throws: what a person should hear at once. A repository that is away may come back.
+    init(_ command: WatchCommand) async throws {
+        self.command = command
+        let home =
+            Console.variable("STATE_DIRECTORY")
+            ?? "\(Console.variable("HOME") ?? ".")/.local/state/matriarch"
+        let what = [
+            command.git ?? LocalFile.absolute("."), command.branch, command.manifest.manifest,
+            command.manifest.cluster ?? "",
+        ]
+        let name = Digest.sha256(what.joined(separator: "\n").utf8).prefix(6).hexadecimal
+        folder = LocalFile.absolute("\(command.state ?? home)/\(name)")
+        if let path = command.policy {
+            policy = try Policy(at: path)
+            try Self.use(policy.timeZone, of: path)
+            if policy.committers != nil, command.git == nil {
+                throw Failure(
+                    "\(path): committers needs --git, as nobody signs a folder", ending: .usage)
+            }
+        }
+        try LocalFile.makeFolder("\(folder)/source")
+        guard flock(try LocalFile.appending(to: "\(folder)/lock"), LOCK_EX | LOCK_NB) == 0 else {
+            throw Failure(
+                "another matriarch watch uses \(folder). To run a second one, give it --state",
+                ending: .refused)
+        }
+        await read()
+        if command.git == nil, clusters.isEmpty { throw Failure(problems) }
+    }
+
+    /// Before anything else runs: the C library has one zone for the process.
+    private static func use(_ zone: String, of path: String) throws(Failure) {
+        guard zone == "UTC" || LocalFile.isFile("/usr/share/zoneinfo/\(zone)") else {
+            throw Failure(
+                "\(path): there is no time zone \(zone). Write one like Europe/Berlin, and install tzdata"
+            )
+        }
+        unsafe setenv("TZ", zone, 1)
+        tzset()
+    }
+
+    mutating func read() async {
+        problems = []
+        var rules = readPolicy()
+        let path =
+            command.git == nil
+            ? command.manifest.manifest : "\(folder)/source/\(command.manifest.manifest)"
+        var (handicap, isWhole): (String?, Bool) = (nil, true)
+        if let url = command.git {
+            let url = LocalFile.isFolder(url) ? LocalFile.absolute(url) : url
+            let answer = await SourceAnswer.of(
+                ["fetch", url, command.branch, beside(policy.committers) ?? ""],
+                in: "\(folder)/source")
+            problems += answer.problems
+            (handicap, isWhole) = (
+                answer.problems.first.map { "It goes by an older commit, as \($0)" }, answer.isWhole
+            )
+        }
+        let approvals = await approvals(beside: path)
+        var entries: [ManifestFiles.Entry] = []
+        var isComplete = false
+        do throws(Failure) {
+            if isWhole {
+                let files = try ManifestFiles([path], besides: command.policy)
+                entries = files.entries.filter {
+                    [nil, $0.desired.name.rawValue].contains(command.manifest.cluster)
+                }
+                problems += files.errors.prefix(10).map {
+                    $0.description.replacing("\(folder)/source/", with: "")
+                }
+                isComplete = files.errors.isEmpty
+                if isComplete, entries.isEmpty {
+                    problems.append("no cluster is named \(command.manifest.cluster ?? "")")
+                }
+            }
+        } catch {
+            problems += error.lines
+        }
+        if rules == nil { (rules, handicap) = (Policy(), "The policy cannot be read.") }
+        // One that is missing from files with errors may be meant to stay.
+        if isComplete { clusters = [:] }
+        for name in clusters.keys {
+            clusters[name]?.order.handicap =
+                handicap ?? "Its manifest cannot be read, so the last good one counts."
+            clusters[name]?.order.policy = rules ?? policy
+        }
+        for entry in entries {
+            let order = Watcher.Order(
+                rules ?? policy, manifest: entry.digest, editedAt: LocalFile.changedAt(entry.path),
+                approvals: approvals, handicap: handicap)
+            clusters[entry.desired.name] = Cluster(entry: entry, order: order)
+        }
+    }
+
+    /// `nil`: it has errors now, and nothing is applied.
+    private mutating func readPolicy() -> Policy? {
+        guard let path = command.policy else { return policy }
+        do throws(Failure) {
+            let new = try Policy(at: path)
+            guard new.timeZone == policy.timeZone, new.committers == nil || command.git != nil
+            else {
+                throw Failure("\(path): for this change, start the controller anew")
+            }
+            policy = new
+            return new
+        } catch {
+            problems += error.lines
+            return nil
+        }
+    }
+
+    private mutating func approvals(beside path: String) async -> [Approval] {
+        guard let approvers = beside(policy.approvers) else { return [] }
+        guard LocalFile.isFile(approvers) else {
+            problems.append("\(approvers): is no file, so no approval counts")
+            return []
+        }
+        let place = LocalFile.isFolder(path) ? path : ManifestFiles.folder(of: path)
+        var answers = [await SourceAnswer.of(["files", approvers, "\(place)/approvals"], in: ".")]
+        if command.git != nil {
+            answers.append(await SourceAnswer.of(["commits", approvers], in: "\(folder)/source"))
+        }
+        problems += answers.flatMap { $0.problems + $0.notes }.prefix(10)
+        return answers.flatMap(\.approvals)
+    }
+
+    /// A file that the policy names.
+    private func beside(_ name: String?) -> String? {
+        name.map {
+            $0.hasPrefix("/")
+                ? $0
+                : LocalFile.absolute("\(ManifestFiles.folder(of: command.policy ?? "."))/\($0)")
+        }
+    }
+}
+
+extension Policy {
+    init(at path: String) throws(Failure) {
+        let bytes = try LocalFile.read(path)
+        do throws(Problems) {
+            try self.init(bytes, file: path)
+        } catch {
+            throw Failure(error.all.map(\.description))
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import Core
+import Glibc
+
+/// The servers of one cluster, for one round. No connection and no secret is kept beyond it.
+struct WatchedServers: WatchedWorld {
+    private let entry: ManifestFiles.Entry
+    private let secrets: Secrets?
+    private let key: ContentKey?
+    private let servers: ActingSession
+    private let notes: String
+    private let loop: WatchLoop
+
+    /// - Returns: whether a backup is to be proven now.
+    static func round(
+        of watcher: Watcher, _ cluster: WatchSource.Cluster, in folder: String, _ loop: WatchLoop
+    ) async -> Bool {
+        var (order, secrets): (Watcher.Order, Secrets?) = (cluster.order, nil)
+        let desired = cluster.entry.desired
+        do throws(Failure) {
+            if !order.policy.runsSecretCommands {
+                try cluster.entry.refuseCommands(by: "a policy without secretCommands: true")
+            }
+            secrets = try await cluster.entry.secrets(warns: false)
+        } catch {
+            order.handicap = "Secrets are not compared: \(error.lines.first ?? "")."
+        }
+        do throws(Failure) {
+            let servers = try ActingSession.open(desired)
+            let world = WatchedServers(
+                entry: cluster.entry, secrets: secrets,
+                key: secrets.map { ContentKey(desired.name, $0) },
+                servers: servers, notes: "\(folder)/\(desired.name).json", loop: loop)
+            let isProofDue = await watcher.round(order, in: world)
+            await servers.reading.close()
+            loop.has(nil, with: "connections")
+            return isProofDue
+        } catch {
+            loop.has(error.lines.first, with: "connections")
+            return false
+        }
+    }
+
+    var now: Int64 { Moment.seconds }
+
+    func local(_ moment: Int64) -> Int64 {
+        var (seconds, parts) = unsafe (time_t(moment), tm())
+        unsafe localtime_r(&seconds, &parts)
+        return unsafe moment + Int64(parts.tm_gmtoff)
+    }
+
+    func session(_ options: PlanOptions) -> PlanningSession {
+        servers.reading.planning(entry.desired, secrets, options: options, key: key)
+    }
+
+    func engine(_ session: PlanningSession, for user: any OperationUser) -> Engine {
+        servers.engine(session, for: user)
+    }
+    func history() async -> HistoryReport {
+        await servers.reading.history(of: entry.desired, limit: 10)
+    }
+    func author() throws -> Author { try Author.current(for: entry) }
+
+    func otherController(_ look: Look, for term: Duration) async -> String? {
+        await Election.other(
+            than: loop.name, for: term, look, servers.reading.observer(of: entry.desired),
+            servers.web)
+    }
+
+    func takeTurn() -> Bool { loop.takeTurn(entry.desired.name) }
+    func log(_ line: String) { loop.log(line) }
+    func notify(_ news: JSONValue) async -> Bool { await loop.notify(news) }
+
+    func keep(notes bytes: [UInt8]) {
+        do throws(Failure) {
+            try LocalFile.write(bytes, to: notes)
+            loop.has(nil, with: "notes")
+        } catch {
+            loop.has(error.lines.first, with: "notes")
+        }
+    }
+}

@@ -1,0 +1,106 @@
+#!/usr/bin/env python3
+"""One controller for many clusters: its memory, and what a round takes.
+
+The lab has one cluster. So each manifest has a name of its own, and reaches the same servers by other names.
+Each look is a whole one. Its plan is blocked, as the members have another cluster's name.
+"""
+
+import argparse
+import os
+import re
+import shutil
+import subprocess
+import sys
+import time
+import urllib.request
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.realpath(__file__)), "lib"))
+import lab
+from measure import BenchError, run_main, verdict
+
+PLACE = "127.0.0.1:9817"
+# By the number of clusters.
+MEMORY_BARS = {10: 30 << 20}
+ROUND_BAR = 300
+
+
+def fleet(count):
+    """A folder of manifests, and the hosts file that knows their servers."""
+    folder = os.path.join(lab.WORK, "fleet")
+    shutil.rmtree(folder, ignore_errors=True)
+    os.makedirs(folder)
+    with open(lab.MANIFEST) as file:
+        text = file.read().replace("../Tests/Lab/.state", lab.STATE)
+    names = []
+    with open(f"{lab.STATE}/known_hosts") as file:
+        known = file.read().splitlines()
+    for number in range(count):
+        own = text.replace("\nname: lab\n", f"\nname: lab-{number}\n").replace(f"{lab.STATE}/known_hosts", f"{folder}/keys-{number}")
+        keys = []
+        for node, address in lab.NODES.items():
+            name = f"{node}.lab-{number}.test"
+            own = own.replace(f"address: {address}", f"address: {name}\n    privateAddress: {address}")
+            names.append(f"{address} {name}\n")
+            keys += [f"{name} {line.split(None, 1)[1]}\n" for line in known if address in line.split()[0].split(",")]
+        for name, content in (f"lab-{number}.yaml", own), (f"keys-{number}", "".join(keys)):
+            with open(f"{folder}/{name}", "w") as file:
+                file.write(content)
+    with open(f"{folder}/hosts", "w") as file:
+        file.write("127.0.0.1 localhost\n" + "".join(names))
+    return folder
+
+
+def looked():
+    """How many clusters have a leader that was seen."""
+    try:
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        return len(re.findall(r"(?m)^matriarch_etcd_spare_votes\{.* 1$", opener.open(f"http://{PLACE}/metrics").read().decode()))
+    except OSError:
+        return 0
+
+
+def measure(count):
+    folder = fleet(count)
+    with open(f"{folder}/policy", "w") as file:
+        file.write("apiVersion: matriarch/v1\nkind: Policy\nevery: 1h\n")
+    words = [lab.PROGRAM, "watch", folder, "--listen", PLACE, "--state", f"{folder}/state", "--policy", f"{folder}/policy"]
+    start = time.monotonic()
+    with open(f"{folder}/log", "w") as log:
+        process = subprocess.Popen(
+            ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts; exec "$@"', f"{folder}/hosts", *words],
+            env=dict(os.environ, **lab.secrets()), stdout=log, stderr=log)
+    try:
+        while looked() < count:
+            if process.poll() is not None or time.monotonic() - start > 60 + 3 * count:
+                raise BenchError(f"not all clusters were looked at; see {folder}/log")
+            time.sleep(count / 60)
+        wall = time.monotonic() - start
+        with open(f"/proc/{process.pid}/stat") as file:
+            cpu = sum(map(int, file.read().split()[13:15])) / os.sysconf("SC_CLK_TCK")
+        with open(f"/proc/{process.pid}/status") as file:
+            peak, now = (int(size) << 10 for size in re.findall(r"Vm(?:HWM|RSS):\s+(\d+)", file.read()))
+        return wall, cpu, peak, now
+    finally:
+        process.terminate()
+        process.wait()
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--clusters", type=int, nargs="+", default=[10, 300])
+    parser.add_argument("--enforce", action="store_true")
+    chosen = parser.parse_args()
+    lab.converge(lab.MANIFEST)
+    print("A round of matriarch watch; the servers share the two cores with it")
+    kept = True
+    for count in chosen.clusters:
+        wall, cpu, peak, now = measure(count)
+        holds = wall <= ROUND_BAR and now <= MEMORY_BARS.get(count, now)
+        kept = kept and holds
+        print(f"{count:4} clusters: {wall:.0f} s, of them {cpu:.1f} s of its own processor time;"
+              f" {now / 2**20:.0f} MiB afterwards, {peak / 2**20:.0f} MiB at most {verdict(holds)}")
+    return 1 if chosen.enforce and not kept else 0
+
+
+if __name__ == "__main__":
+    run_main(main)
