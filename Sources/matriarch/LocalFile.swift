@@ -102,12 +102,6 @@ enum LocalFile {
         return code == 0 ? status.st_mode & S_IFMT : nil
     }
 
-    /// Seconds since 1970; 0: nothing is there.
-    static func changedAt(_ path: String) -> Int64 {
-        var status = stat()
-        return unsafe stat(path, &status) == 0 ? Int64(status.st_mtim.tv_sec) : 0
-    }
-
     /// From the root on. Links are left as they are.
     static func absolute(_ path: String) -> String {
         let whole = path.hasPrefix("/") ? path : "\(Repository.currentFolder)/\(path)"

@@ -7,7 +7,6 @@ struct ManifestFiles {
     struct Entry: Sendable {
         var desired: Desired
         var folder: String
-        var path: String
         /// SHA-256 of its file, in hexadecimal.
         var digest: String
         /// What the check of its file warned of; for the first cluster of a file.
@@ -49,7 +48,7 @@ struct ManifestFiles {
                 entries.append(
                     Entry(
                         desired: desired.resolved(in: folder, readsFiles: followsLinks),
-                        folder: folder, path: path,
+                        folder: folder,
                         digest: Digest.sha256(bytes).hexadecimal, warnings: warnings))
             }
         }

@@ -70,7 +70,7 @@ struct RulingTests {
         var secrets: Secrets
         var approvals: [Approval] = []
         var applies: [ApplyHistory.Entry] = []
-        var notes = Watcher.Notes()
+        var notes = Watcher.Notes(editedAt: now - 9000)
         var handicap: String?
 
         func look(_ options: PlanOptions = PlanOptions()) throws -> Look {
@@ -81,7 +81,7 @@ struct RulingTests {
 
         func ruling(_ policy: Policy, isOpen: Bool = true) throws -> Ruling {
             let order = Watcher.Order(
-                policy, manifest: "m", editedAt: now - 9000, approvals: approvals,
+                policy, manifest: "m", approvals: approvals,
                 handicap: handicap)
             return Hearing(
                 look: try look(), order: order, notes: notes, applies: applies, now: now,
@@ -155,6 +155,7 @@ struct RulingTests {
             { try $0.approve(ago: 8 * 86_400) }, { try $0.approve(ago: -86_400) },
             { try $0.record("completed", actor: Hearing.actor + ", approved by ada") },
             { $0.handicap = "No." },
+            { try $0.record("completed", actor: nil, manifest: "before a comment") },
         ]
         for (index, change) in changes.enumerated() {
             var other = approved

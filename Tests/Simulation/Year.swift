@@ -8,7 +8,7 @@ final class Year: Sendable {
         var seed: Seed
         var desired = Shape.threeServers.desired
         var edits = 0
-        var editedAt: Int64 = 0
+
         /// From the servers' time to the calendar's. It begins on a Monday.
         var ahead: Int64 = 1_799_020_800
         var approvals: [Approval] = []
@@ -116,7 +116,7 @@ final class Year: Sendable {
         let process = process()
         let order = state.withLock {
             Watcher.Order(
-                policy, manifest: "edit-\($0.edits)", editedAt: $0.editedAt, approvals: $0.approvals
+                policy, manifest: "edit-\($0.edits)", approvals: $0.approvals
             )
         }
         let servers = WatchedYear(
@@ -169,9 +169,8 @@ final class Year: Sendable {
 
     private func edit() {
         count("edits")
-        let now = now
         state.withLock { state in
-            (state.edits, state.editedAt) = (state.edits + 1, now)
+            state.edits += 1
             switch state.seed.number(0...4) {
             case 0: state.desired.postgres.image = ImageReference("spilo-17:\(state.edits + 1)")
             case 1: state.desired.postgres.replicas = state.seed.number(2...3)
@@ -250,7 +249,7 @@ private struct WatchedYear: WatchedWorld {
     }
 
     /// Nobody is elected, so the locks alone keep two apart.
-    func otherController(_: Look, for _: Duration) -> String? { nil }
+    func otherController(_: Look, for _: Duration?) -> String? { nil }
     func takeTurn() -> Bool { true }
 
     func log(_ line: String) {

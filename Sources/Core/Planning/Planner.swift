@@ -61,6 +61,7 @@ package enum Planner {
             draft.notes.append(.withoutSecrets(notCompared: situation.notCompared))
         }
         if goal == .manifest { NeighbourStage(draft).refuse() }
+        draft.refuseToLeaveServersNetwork(isClosing ? [:] : exposures)
         SharedServices.refuse(draft)
         Rules.refuseSharedServers(draft)
         let pins = draft.pins()

@@ -29,14 +29,14 @@ extension Goal {
             return "etcd has a quorum; to add its missing members: matriarch apply"
         case .restored(let restore):
             return "\(name) has \(restore.state); what it had until now is in"
-                + " data.aside-… beside it, until matriarch restore --forget. Now run matriarch apply: it sees to roles and extensions"
+                + " data.aside-… beside it, until matriarch restore --forget --accept data-loss. Now run matriarch apply: it sees to roles and extensions"
         case .recovered(let member, let chosen, let aside):
             let old = aside.union(chosen?.isCopied == true ? [member] : [])
             return "\(member) leads"
                 + (old.isEmpty
                     ? ""
                     : "; the old data of \(old.sorted().map(\.rawValue).joined(separator: ", ")) is in"
-                        + " data.aside-… beside the new, until matriarch restore --forget")
+                        + " data.aside-… beside the new, until matriarch restore --forget --accept data-loss")
         }
     }
 }

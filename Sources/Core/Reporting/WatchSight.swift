@@ -62,12 +62,19 @@ package struct WatchSight: Sendable {
         [headline, outcome, sentence].compactMap(\.self).joined(separator: " ").safeForTerminal
     }
 
-    /// For a webhook. Chats show `text`, and take `<…>` for a link or a mention.
+    /// For a webhook. Chats show `text`.
     func json(_ text: String) -> JSONValue {
         .fields([
             "cluster": .string(cluster.rawValue), "state": .string(state.rawValue),
             "verdict": .string(level.map { "\($0)" } ?? "ok"), "plan": seal.map { .string($0) },
-            "text": .string(text.replacing("<", with: "‹").replacing(">", with: "›")),
+            "text": .string(text.safeForChat),
         ])
+    }
+}
+
+extension String {
+    /// Chats take `<…>` for a link or a mention.
+    package var safeForChat: String {
+        safeForTerminal.replacing("<", with: "‹").replacing(">", with: "›")
     }
 }

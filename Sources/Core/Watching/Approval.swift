@@ -15,12 +15,12 @@ package struct Approval: Hashable, Sendable {
     /// What is written into a commit.
     static func words(for look: Look) -> String { "Approve: \(look.plan.cluster) \(look.seal)" }
 
-    func counts(at now: Int64) -> Bool { (now - Self.life...now + 600).contains(time) }
+    func counts(at now: Int64) -> Bool { (now - Self.life...now).contains(time) }
 }
 
 extension Look {
     /// The plan's id, and more digits. Whoever proposes two manifests could find two with the same twelve, and
-    /// the id says nothing of which servers are meant.
+    /// the id says nothing of which servers and images are meant.
     var seal: String {
         let plan = ReviewedPlan(plan, in: topology)
         // Those depend on the machine that plans.

@@ -1,10 +1,10 @@
 /// Several controllers agree on one for each cluster, by a key in its etcd. That saves work and messages. It is
 /// the locks on the servers that keep two applies apart (S7).
 package enum Election {
-    /// Takes the key, or keeps it, for so long.
+    /// Takes the key, or keeps it, for so long. Without a term it only asks.
     /// - Returns: who else has it; `nil`: nobody, or etcd does not say.
     package static func other(
-        than name: String, for term: Duration, _ look: Look, _ observer: Observer,
+        than name: String, for term: Duration?, _ look: Look, _ observer: Observer,
         _ web: any WebClient
     ) async -> String? {
         let members = WebQuestions(by: observer, about: [.etcd], nodes: look.observed.nodes).etcd
@@ -28,7 +28,8 @@ package enum Election {
         guard let held = await post("/v3/kv/range", ["key": key]) else { return nil }
         let found = held["kvs"]?.array?.first
         if let other = found?["value"], other != own { return text(other) }
-        guard let lease = await post("/v3/lease/grant", ["TTL": .int(term.wholeSeconds)])?["ID"]
+        guard let term,
+            let lease = await post("/v3/lease/grant", ["TTL": .int(term.wholeSeconds)])?["ID"]
         else { return nil }
         let unchanged: JSONValue = .object([
             "key": key, "target": .string("MOD"),

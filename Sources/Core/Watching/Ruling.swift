@@ -120,9 +120,13 @@ struct Hearing {
             $0.cluster == plan.cluster && $0.plan == seal && $0.counts(at: now)
         }
         .max { $0.time < $1.time }
-        guard let approval, !isRepeated(look, since: approval.time),
-            !tries(of: look, since: approval.time).contains(where: \.isCompleted)
-        else { return nil }
+        guard let approval, !isRepeated(look, since: approval.time) else { return nil }
+        // What was left of its plan had another id.
+        let isUsed = applies.map(\.record).contains {
+            $0.isCompleted && $0.began >= approval.time
+                && ($0.isApproved || approval.plan.hasPrefix($0.plan))
+        }
+        guard !isUsed else { return nil }
         return Grant(
             who: approval.who, time: approval.time, manifest: order.manifest,
             deeds: Set(look.deeds.values),
@@ -154,15 +158,14 @@ struct Hearing {
         }
         // An approval is a person's word, too, and ends the doubt.
         guard let last = applies.map(\.record).first(where: { $0.author.actor != Self.actor }),
-            last.author.actor?.hasPrefix(Self.actor) != true,
-            last.began > max(order.editedAt, notes.settledAt)
+            !last.isApproved, last.began > notes.settledAt
         else { return nil }
         let verbs = Set((last.ending?.steps ?? []).map { $0.id.rawVerb })
         let rows = [
             (!last.isCompleted, "did not finish an apply", true),
             (verbs.contains("stop") && !verbs.contains("start"), "has stopped containers", true),
             (
-                last.author.manifestDigest != order.manifest,
+                last.author.manifestDigest != order.manifest && last.began > notes.editedAt,
                 "has applied another manifest since this one was edited", false
             ),
         ]
@@ -188,6 +191,7 @@ struct Hearing {
 
 extension ApplyRecord {
     var began: Int64 { Moments.seconds(of: startedAt) ?? 0 }
+    fileprivate var isApproved: Bool { author.actor?.hasPrefix(Hearing.actor + ",") == true }
     fileprivate var isCompleted: Bool { ending?.outcome == RunOutcome.completed.key }
 }
 

@@ -12,8 +12,8 @@ package protocol WatchedWorld: Sendable {
     func history() async -> HistoryReport
     func author() throws -> Author
 
-    /// Stands for election. `nil`: this one is elected, or nobody knows.
-    func otherController(_ look: Look, for term: Duration) async -> String?
+    /// Stands for election, if it has a term. `nil`: no other one is elected, or nobody knows.
+    func otherController(_ look: Look, for term: Duration?) async -> String?
     /// Whether there is room for one more apply.
     func takeTurn() async -> Bool
 

@@ -8,17 +8,16 @@ package final class Watcher: Sendable {
         package var policy: Policy
         /// Its digest, as `Author` has it.
         package var manifest: String
-        /// When its file changed, in seconds since 1970.
-        package var editedAt: Int64
+
         package var approvals: [Approval]
         /// Why no more than repairs can be applied, as a sentence.
         package var handicap: String?
 
         package init(
-            _ policy: Policy, manifest: String, editedAt: Int64, approvals: [Approval],
+            _ policy: Policy, manifest: String, approvals: [Approval],
             handicap: String? = nil
         ) {
-            (self.policy, self.manifest, self.editedAt) = (policy, manifest, editedAt)
+            (self.policy, self.manifest) = (policy, manifest)
             (self.approvals, self.handicap) = (approvals, handicap)
         }
     }
@@ -30,6 +29,9 @@ package final class Watcher: Sendable {
         /// The plan was empty after the apply that began then.
         var settledAt: Int64 = 0
         var grant: Grant?
+        /// The manifest's digest, and when that was seen to change; 0: never.
+        var manifest: String?
+        var editedAt: Int64 = 0
     }
 
     private struct State {
@@ -72,13 +74,19 @@ package final class Watcher: Sendable {
 
     /// - Returns: whether a backup is to be proven now.
     package func round(_ order: Order, in world: some WatchedWorld) async -> Bool {
+        note(in: world) { notes in
+            if ![nil, order.manifest].contains(notes.manifest) { notes.editedAt = world.now }
+            notes.manifest = order.manifest
+        }
         do {
             let session = world.session(PlanOptions())
             var look = try await session.look(asking: [.applies])
             let terms = order.policy.terms(of: look.plan.cluster)
             let other =
                 terms.answers == nil
-                ? nil : await world.otherController(look, for: order.policy.every * 3)
+                ? nil
+                : await world.otherController(
+                    look, for: order.handicap == nil ? order.policy.every * 3 : nil)
             var ruling = await rule(on: look, session, order, world)
             if ruling.part != nil, other == nil, look.transition != nil {
                 look = try await session.lookAtRest(toAct: true) { _ in }
@@ -91,8 +99,11 @@ package final class Watcher: Sendable {
                 let failure = await apply(ruling, terms, world)
                 look = try await session.look(asking: [.applies])
                 ruling = await rule(on: look, session, order, world, anew: true)
-                if let failure, ruling.state == .applying {
-                    (ruling.state, ruling.sentence) = (.failed, "It is tried again. \(failure)")
+                if let failure, ruling.part != nil {
+                    ruling.sentence =
+                        (ruling.state == .applying ? "" : ruling.sentence + " ")
+                        + "This is tried again: \(failure)"
+                    ruling.state = .failed
                 }
             }
             if ruling.state == .applying {
@@ -127,6 +138,14 @@ package final class Watcher: Sendable {
             history = await world.history()
         }
         let recorded = history?.history.entries ?? []
+        // It may have a person's apply, or the one that used an approval up.
+        if !look.plan.isEmpty,
+            let node = look.reached.first(where: { history?.unreachable[$0] != nil })
+        {
+            return Ruling(
+                state: .unknown,
+                sentence: "Nothing is applied, as the history on \(node) could not be read.")
+        }
         let (notes, own) = state.withLock { state in
             if let history { state.sight.history = HistoryText.render(history) }
             // The latest one tells whether there are others since.
@@ -235,7 +254,7 @@ package final class Watcher: Sendable {
         if answer != logged || outcome != nil { world.log(text) }
         state.withLock { $0.logged = answer }
         // The elected one tells. Should this one follow it, it tells what is not well.
-        if isSilent { return note(in: world) { $0.told = nil } }
+        if isSilent, outcome == nil { return note(in: world) { $0.told = nil } }
         guard outcome != nil || answer != told else { return }
         if outcome != nil || told != nil || !sight.isCalm {
             guard await world.notify(sight.json(text)) else { return }

@@ -30,36 +30,48 @@ newest() { # URL BRANCH
         own_git fetch -q --no-tags -- "$1" "+refs/heads/$2:refs/fetched" || return
     commit=$(own_git rev-parse --short=12 refs/fetched)
     if [ "$signers" ]; then
-        try "commit $commit is not signed by one of the committers" own_git verify-commit refs/fetched || return
-        # An older commit has a good signature, too.
-        ! own_git rev-parse -q --verify refs/taken >/dev/null ||
-            try "commit $commit does not follow the one before. If that is meant, delete $PWD" \
-                own_git merge-base --is-ancestor refs/taken refs/fetched || return
+        # An older commit has a good signature, too. And one that is signed may lie on one that is not.
+        before=$(cat ../taken 2>/dev/null)
+        [ -z "$before" ] || try "commit $commit does not follow the one before. If that is meant, delete ${PWD%/*}/taken" \
+            own_git merge-base --is-ancestor "$before" refs/fetched || return
+        for each in refs/fetched ${before:+$(own_git rev-list --first-parent "$before..refs/fetched")}; do
+            try "commit $(own_git rev-parse --short=12 "$each") is not signed by one of the committers" \
+                own_git verify-commit "$each" || return
+        done
     fi
+    { own_git rev-parse refs/fetched >../taken.new && mv ../taken.new ../taken; } 2>/dev/null
     try "commit $commit could not be noted" own_git update-ref refs/taken refs/fetched
 }
 
 fetch() { # URL BRANCH COMMITTERS
     signers=$3
-    try "no repository could be made" git init -q . || return
+    try "no repository could be made" git init -q . || { rm -rf .git && return; }
     # Nobody else works here, so they are left of one that was killed.
     find .git -name '*.lock' -delete
     newest "$1" "$2"
     own_git rev-parse -q --verify refs/taken >/dev/null &&
         try "the files could not be written" own_git checkout -q -f --detach refs/taken &&
-        try "old files could not be removed" own_git clean -qdfx && echo whole
+        try "old files could not be removed" own_git clean -qdfx && echo whole && return
+    # It may be damaged. The next round makes another.
+    rm -rf .git
 }
 
+# Only a commit that says nothing else, as it was made: whoever squashes or rebases signs others' words.
 commits() { # APPROVERS
     signers=$1
-    for commit in $(own_git log -n 1000 --since=8.days --grep '^Approve: ' --format=%H refs/taken 2>/dev/null); do
-        if ! own_git verify-commit "$commit" 2>/dev/null; then
-            printf 'note commit %.12s is not signed by one of the approvers\n' "$commit"
-            continue
-        fi
-        own_git log -1 --format='%GS%n%cI%n%B' "$commit" |
-            awk 'NR == 1 { who = $1 } NR == 2 { time = $1 } NR > 2 && /^Approve: / { print "approval", who, $2, $3, time }'
-    done
+    own_git log -n 1000 --grep '^Approve: ' --format='%H %at %ct %s' refs/taken 2>/dev/null |
+        awk -v since=$(($(date +%s) - 7 * 86400)) '$4 == "Approve:" && $3 > since { print $1, $2 == $3, $5, $6 }' |
+        while read -r commit is_as_made cluster plan; do
+            if [ "$is_as_made" != 1 ] || ! own_git diff --quiet "$commit^" "$commit" -- 2>/dev/null; then
+                printf 'note commit %.12s approves nothing, as it changes files, or was rebased\n' "$commit"
+            elif own_git verify-commit "$commit" 2>/dev/null; then
+                own_git log -1 --format='%cI %GS' "$commit" | {
+                    read -r time who _ && printf 'approval %s %s %s %s\n' "$who" "$cluster" "$plan" "$time"
+                }
+            else
+                printf 'note commit %.12s is not signed by one of the approvers\n' "$commit"
+            fi
+        done
 }
 
 files() { # APPROVERS FOLDER

@@ -12,7 +12,7 @@ extension RestoreCommand {
         try await command.goBack(desired, origin)
         guard !operation.isDryRun else { return }
         Console.write(
-            "Next, for its roles' passwords and its services: matriarch apply \(name.safeForTerminal)\n"
+            "For the clone, that is: matriarch apply \(name.safeForTerminal)\n"
         )
     }
 

@@ -18,7 +18,14 @@ final class WatchLoop: Sendable {
         var acting: Set<ClusterName> = []
         /// By what has it.
         var troubles: [String: String] = [:]
+        /// Who found no room for an apply.
+        var deferred: Set<ClusterName> = []
+        /// What the problems of the source are about.
+        var logged: Set<Substring> = []
+        var heard: Set<Substring> = []
         var readAt = ContinuousClock.now
+        /// When a round last began.
+        var movedAt = ContinuousClock.now
         var isWanted = false
         var isStopping = false
     }
@@ -40,7 +47,7 @@ final class WatchLoop: Sendable {
         let (interrupts, interrupt) = AsyncStream.makeStream(of: Void.self)
         let signals = SignalWatch.interrupts(interrupt)
         defer { signals.cancel() }
-        take(state.withLock { $0.source }, before: [])
+        await take(state.withLock { $0.source })
         await withDiscardingTaskGroup { group in
             group.addTask { for await _ in interrupts { self.stop() } }
             if !once { group.addTask { await self.readAgainAndAgain() } }
@@ -75,23 +82,35 @@ final class WatchLoop: Sendable {
                 return state.source
             }
             guard var source = due else { continue }
-            let before = source.problems
             await source.read()
-            take(source, before: before)
+            await take(source)
         }
     }
 
-    private func take(_ source: WatchSource, before: [String]) {
-        Console.complain(source.problems.filter { !before.contains($0) })
-        if source.problems != before {
-            let text =
-                source.problems.first.map { "matriarch watch: \($0)" }
-                ?? "matriarch watch reads all that it needs again"
-            Task {
-                _ = await notify(
-                    .object(["state": .string("source"), "text": .string(text.safeForTerminal)]))
-            }
+    /// Each once, and again until it was heard. What git says of it may differ each time.
+    private func tell(_ problems: [String]) async {
+        func subject(_ problem: String) -> Substring { problem.split(separator: ": ").first ?? "" }
+        let subjects = Set(problems.map(subject))
+        let (logged, heard) = state.withLock { state in
+            defer { state.logged = subjects }
+            return (state.logged, state.heard)
         }
+        Console.complain(problems.filter { !logged.contains(subject($0)) })
+        let new = problems.filter { !heard.contains(subject($0)) }
+        if !new.isEmpty || subjects.isEmpty && !heard.isEmpty {
+            let text =
+                "matriarch watch"
+                + (new.isEmpty
+                    ? " reads all that it needs again" : ": " + new.joined(separator: "; "))
+            guard
+                await notify(
+                    .object(["state": .string("source"), "text": .string(text.safeForChat)]))
+            else { return }
+        }
+        state.withLock { $0.heard = subjects }
+    }
+
+    private func take(_ source: WatchSource) async {
         state.withLock { state in
             state.source = source
             state.watchers = state.watchers.filter {
@@ -106,6 +125,7 @@ final class WatchLoop: Sendable {
             state.waiting += source.clusters.keys.filter { !known.contains($0) }.sorted()
         }
         wake.yield()
+        await tell(source.problems)
     }
 
     private func next() -> [(WatchSource.Cluster, Watcher)] {
@@ -118,6 +138,7 @@ final class WatchLoop: Sendable {
                 guard let cluster = state.source.clusters[name], let watcher = state.watchers[name]
                 else { continue }
                 state.visited.insert(name)
+                state.movedAt = .now
                 next.append((cluster, watcher))
             }
             return next
@@ -130,7 +151,12 @@ final class WatchLoop: Sendable {
             of: watcher, cluster, in: state.withLock { $0.source.folder }, self)
         let proves = state.withLock { state in
             state.visited.remove(desired.name)
-            state.acting.remove(desired.name)
+            if state.acting.remove(desired.name) != nil,
+                let next = state.deferred.subtracting(state.visited).min()
+            {
+                state.deferred.remove(next)
+                if !state.waiting.contains(next) { state.waiting.append(next) }
+            }
             return isProofDue && state.acting.count + state.proving.count < Self.mostActs - 1
                 && state.proving.insert(desired.name).inserted
         }
@@ -163,8 +189,15 @@ final class WatchLoop: Sendable {
 
     func takeTurn(_ cluster: ClusterName) -> Bool {
         defer { wake.yield() }
-        return state.withLock {
-            $0.acting.count + $0.proving.count < Self.mostActs && $0.acting.insert(cluster).inserted
+        return state.withLock { state in
+            let hasRoom = state.acting.count + state.proving.count < Self.mostActs
+            if hasRoom {
+                state.acting.insert(cluster)
+                state.deferred.remove(cluster)
+            } else {
+                state.deferred.insert(cluster)
+            }
+            return hasRoom
         }
     }
 
@@ -202,7 +235,8 @@ final class WatchLoop: Sendable {
             WatchPages(
                 state.watchers.values.map(\.sight),
                 problems: state.source.problems + state.troubles.values.sorted(),
-                isAlive: state.readAt.duration(to: .now) < state.source.policy.every + .seconds(600)
+                isAlive: (state.waiting.isEmpty ? state.readAt : min(state.readAt, state.movedAt))
+                    .duration(to: .now) < state.source.policy.every + .seconds(600)
             )
         }
         return pages[path]

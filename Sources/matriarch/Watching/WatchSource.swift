@@ -105,7 +105,7 @@ struct WatchSource: Sendable {
         }
         for entry in entries {
             let order = Watcher.Order(
-                rules ?? policy, manifest: entry.digest, editedAt: LocalFile.changedAt(entry.path),
+                rules ?? policy, manifest: entry.digest,
                 approvals: approvals, handicap: handicap)
             clusters[entry.desired.name] = Cluster(entry: entry, order: order)
         }

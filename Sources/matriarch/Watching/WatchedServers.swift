@@ -60,7 +60,7 @@ struct WatchedServers: WatchedWorld {
     }
     func author() throws -> Author { try Author.current(for: entry) }
 
-    func otherController(_ look: Look, for term: Duration) async -> String? {
+    func otherController(_ look: Look, for term: Duration?) async -> String? {
         await Election.other(
             than: loop.name, for: term, look, servers.reading.observer(of: entry.desired),
             servers.web)

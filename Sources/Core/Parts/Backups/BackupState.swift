@@ -6,7 +6,7 @@ package struct BackupState: Sendable {
         /// Seconds since the epoch.
         package var began: Int64?
         package var ended: Int64
-        /// With those that it builds on.
+        /// The largest of it and those that it builds on.
         package var size: ByteCount?
         /// What it takes in the store.
         package var stored: ByteCount?
@@ -138,7 +138,7 @@ extension BackupState.Place {
         for index in copies.indices.dropLast().reversed() where copies[index].isDelta {
             let sizes = copies[index...].prefix(2).compactMap(\.size?.bytes)
             copies[index].size =
-                sizes.count < 2 ? nil : ByteCount(min(sizes[0] + sizes[1], 1 << 50))
+                sizes.max().map { ByteCount($0) }
         }
     }
 }

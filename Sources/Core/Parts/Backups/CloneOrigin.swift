@@ -10,8 +10,16 @@ package struct CloneOrigin: Hashable, Sendable {
         }
         let own = clone.components[Backups.self]
         let versions = [origin, clone].compactMap(\.postgres.image.spiloVersion)
-        let needs = [
+        let isApart =
+            Set(origin.nodes.map(\.address)).isDisjoint(with: clone.nodes.map(\.address))
+            || origin.project.name != clone.project.name
+                && origin.project.directory != clone.project.directory
+        let needs: [(Bool, String)] = [
             (origin.name != clone.name, "another name than \(origin.name)"),
+            (
+                isApart,
+                "other servers than \(origin.name), or another project.name and project.directory"
+            ),
             (
                 own.map { own in theirs.stores.contains(where: own.store.isBeside) } == true,
                 "backups in the same bucket and path as \(origin.name). There it has a folder of its own"
@@ -19,6 +27,11 @@ package struct CloneOrigin: Hashable, Sendable {
             (
                 (own?.encryption == nil) == (theirs.encryption == nil),
                 "the same backups.encryption as \(origin.name)"
+            ),
+            // That one cannot be renamed.
+            (
+                origin.postgres.database != "postgres" || clone.postgres.database == "postgres",
+                "database: postgres, like \(origin.name)"
             ),
             (Set(versions).count < 2, "the same major version of PostgreSQL as \(origin.name)"),
         ]

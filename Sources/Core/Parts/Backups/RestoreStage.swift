@@ -177,6 +177,9 @@ extension Goal {
             guard moment == "latest" else {
                 return "\(origin == nil ? "its" : "the") data of \(moment)"
             }
+            if let origin, data?.hasPrefix("=") != true {
+                return "the newest state of \(origin.cluster)"
+            }
             return data.map { "the newest state of \($0.drop { $0 == "=" })" } ?? "the newest state"
         }
 

@@ -486,11 +486,14 @@ push_data() { # [cron]
     sed -n 's/.*Wrote backup with name \([^ ]*\).*/\1/p' "$log" | tee "$notes-base$STORE" 2>/dev/null || :
 }
 
-# The replica that makes the backups of the schedule, if one is to: the first that streams.
+# The replica that makes the backups of the schedule, if one is to: the first that streams from the leader, could
+# lead, and is at most a gigabyte behind.
 chosen() {
     [ "$(setting BY_REPLICA)" ] || return 0
     timeout 60 patronictl -c "$HOME/postgres.yml" list -f tsv 2>/dev/null |
-        awk -F '\t' '$5 == "streaming" && $4 !~ /Leader/ { print $2 }' | sort | head -n 1
+        awk -F '\t' 'NR == 1 { for (i = 1; i <= NF; i++) if ($i ~ /Lag/) lags[i] }
+            { for (i in lags) if ($i + 0 > 1024) next }
+            $5 == "streaming" && $4 !~ /Leader/ && !/replicatefrom|nofailover/ { print $2 }' | sort | head -n 1
 }
 
 # From a replica, with the login that Patroni has.

@@ -252,6 +252,7 @@ check_parts() {
         fail damaged "The backup is damaged: a part of it is missing."
 }
 
+# Changes mostly take the place of what was there.
 find_size() {
     size=0
     for name in $(chain); do
@@ -259,7 +260,7 @@ find_size() {
         own=${own#*uncompressed_size\":}
         own=${own%%[!0-9]*}
         [ "$own" ] || fail damaged "The backup is damaged: it does not tell its size."
-        size=$((size + own))
+        size=$((own > size ? own : size))
     done
 }
 

@@ -13,7 +13,10 @@ struct GoalStage: Stage {
         case .recovered(let kept, let chosen, let aside):
             return RecoverStage(draft).recover(kept, as: chosen, keepingAside: aside)
         case .prepared(let setup): return SetupStage(draft).plan(setup)
-        case .restored(let restore): return RestoreStage(draft).plan(restore)
+        case .restored(let restore):
+            IdentityStage(draft).refuseOtherCluster()
+            guard draft.blockers.isEmpty else { return }
+            return RestoreStage(draft).plan(restore)
         // Nobody leads without etcd, and what is down takes nothing away by its start. A member of Postgres
         // needs a leader to follow: it might lead itself, with older data than others have.
         case .restarted(let restarts)

@@ -78,17 +78,13 @@ package struct ReviewedPlan: Equatable, Sendable {
             })
     }
 
-    /// The plan's name, in twelve hexadecimal digits: the same for the same steps and images, whatever the wording
-    /// of their evidence, so that a reviewed plan is found again in the history.
+    /// The plan's name, in twelve hexadecimal digits: the same for the same steps, whatever the wording of
+    /// their evidence, so that a reviewed plan is found again in the history.
     package var identity: String {
         let compared = steps.map { step in
             JSONValue.object(["id": .string(step.id), "fields": .object(step.fields)])
         }
-        let images = nodes.flatMap { node, fields in
-            fields.filter { $0.key.hasPrefix("images.") }
-                .compactMap { image, digest in digest.string.map { "\(node) \(image) \($0)" } }
-        }.sorted().map { JSONValue.string($0) }
-        let text = JSONValue.array([.string(cluster.rawValue)] + compared + images).canonicalText
+        let text = JSONValue.array([.string(cluster.rawValue)] + compared).canonicalText
         return Digest.sha256(text.utf8).prefix(6).hexadecimal
     }
 

@@ -32,6 +32,16 @@ struct IdentityStage: Stage {
         }
     }
 
+    /// For what needs no cluster that works.
+    func refuseOtherCluster() {
+        for name in situation.live.keys.sorted() {
+            guard let container = situation.container(of: name), container.scope != nil else {
+                continue
+            }
+            refuseScope(of: name, container)
+        }
+    }
+
     // MARK: - What a container is told
 
     /// - Parameter scope: the cluster that a member is of; `nil`: another one.

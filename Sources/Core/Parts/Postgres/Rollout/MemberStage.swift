@@ -184,7 +184,10 @@ struct MemberStage: Stage {
                     : .broken("a cluster was here, and none of its data is left")
             ] + situation.desired.cloning(of: member), in: .creation,
             after: after + forgotten + records,
-            guards: [.nothingBootstrapped, .etcdHealthy(besides: [])], done: .leads(member.name),
+            // Patroni waits by itself for an etcd of others, which may not answer us.
+            guards: [.nothingBootstrapped]
+                + (situation.desired.etcd.isOfOthers ? [] : [.etcdHealthy(besides: [])]),
+            done: .leads(member.name),
             hazards: former.isEmpty ? [] : [.dataLoss])
         draft.first = member.name
     }

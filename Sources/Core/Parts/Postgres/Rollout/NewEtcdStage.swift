@@ -55,13 +55,15 @@ struct NewEtcdStage {
             return false
         }
         if let silence = silenceOfRunningEtcd {
+            let isOwn = !situation.desired.etcd.isOfOthers
             draft.block(
                 situation.desired.name,
-                seen: "no member has reached etcd for \(Duration.rounded(seconds: silence)),"
-                    + " and etcd ran all the time",
+                seen: "no member has reached etcd for \(Duration.rounded(seconds: silence))"
+                    + (isOwn ? ", and etcd ran all the time" : ""),
                 expected: "a way from the members to etcd",
                 remedy: "Check the network between the members and etcd, such as a firewall. Then"
-                    + " they go on by themselves. One that restarts before that serves no reads.")
+                    + " they go on by themselves. One that restarts before that serves no reads."
+                    + (isOwn ? "" : " If your etcd was made anew: matriarch recover"))
             return false
         }
         return true
