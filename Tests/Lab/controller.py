@@ -56,7 +56,10 @@ class Team:
         self.folder, self.work, self.heard, self.running = folder, folder / "work", [], []
         self.manifest = self.work / "clusters/cluster.yaml"
         self.manifest.parent.mkdir(parents=True)
-        self.manifest.write_text(pathlib.Path(manifest).read_text())
+        beside = os.path.dirname(os.path.abspath(manifest))
+        self.manifest.write_text(re.sub(
+            r"(identity|knownHosts): (\S+)", lambda found: f"{found[1]}: {os.path.join(beside, found[2])}",
+            pathlib.Path(manifest).read_text()))
         (folder / "matriarch").symlink_to(os.path.abspath(program))
         secrets = dict(line.split("=", 1) for line in (LAB / ".state/secrets.env").read_text().split())
         self.secrets = [value for value in secrets.values() if len(value) > 12]
@@ -161,7 +164,7 @@ def page(team):
     team.approve("git -c")
     until("it waits for a window", lambda: state() == ["window"])
     team.policy(is_open=True)
-    until("the page shows the apply", lambda: re.search("At work.*done +recreate", get("/clusters/lab/status"), re.S))
+    until("the page shows the apply", lambda: re.search("At work.*done +postgres-.: recreate", get("/clusters/lab/status"), re.S))
     controller.kill()
     controller.wait()
     team.start(applying)
@@ -252,4 +255,5 @@ def main(program, manifest, minutes="0"):
 
 
 if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended"))
     main(*sys.argv[1:]) if len(sys.argv) in (3, 4) else sys.exit(__doc__)

@@ -73,9 +73,9 @@ struct RulingTests {
         var notes = Watcher.Notes(editedAt: now - 9000)
         var handicap: String?
 
-        func look(_ options: PlanOptions = PlanOptions()) throws -> Look {
+        func look(_ goal: Goal = .manifest, _ options: PlanOptions = PlanOptions()) throws -> Look {
             try Look(
-                desired, secrets, observed, options: options,
+                desired, secrets, observed, for: goal, options: options,
                 key: ContentKey(desired.name, secrets, cost: 2))
         }
 
@@ -86,7 +86,7 @@ struct RulingTests {
             return Hearing(
                 look: try look(), order: order, notes: notes, applies: applies, now: now,
                 isOpen: isOpen
-            ) { try? look($0) }.ruling
+            ) { try? look($0, $1) }.ruling
         }
 
         mutating func approve(ago: Int64 = 60) throws {

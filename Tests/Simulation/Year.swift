@@ -225,7 +225,7 @@ private struct WatchedYear: WatchedWorld {
 
     var now: Int64 { year.now }
     func local(_ moment: Int64) -> Int64 { Year.local(moment) }
-    func session(_ options: PlanOptions) -> PlanningSession { process.session(options) }
+    var session: PlanningSession { process.session(PlanOptions()) }
 
     func engine(_ session: PlanningSession, for user: any OperationUser) -> Engine {
         let witness = Witness(user, process)
@@ -236,7 +236,7 @@ private struct WatchedYear: WatchedWorld {
     }
 
     func history() -> HistoryReport {
-        let lines = year.world.history.withLock { $0.suffix(60).joined(separator: "\n") }
+        let lines = year.world.history.withLock { $0.suffix(24).joined(separator: "\n") }
         return HistoryReport(
             cluster: "demo", history: ApplyHistory(["node-1": Array(lines.utf8)]), limit: 1,
             unreachable: [:])

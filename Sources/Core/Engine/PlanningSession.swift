@@ -2,7 +2,7 @@
 package struct PlanningSession: Sendable {
     package let desired: Desired
     private let secrets: Secrets?
-    package let goal: Goal
+    package private(set) var goal: Goal
     private var options: PlanOptions
     private let time: any Timekeeper
     private let observe: @Sendable (Set<ReadingNeed>) async -> Observed
@@ -71,8 +71,15 @@ package struct PlanningSession: Sendable {
         return try look(at: closer)
     }
 
-    /// Another plan for what was seen.
-    func replanned(_ look: Look, options: PlanOptions) throws(Refusal) -> Look {
+    /// The same way to the servers, for something else.
+    func aiming(at goal: Goal, options: PlanOptions) -> PlanningSession {
+        var session = self
+        (session.goal, session.options) = (goal, options)
+        return session
+    }
+
+    /// Its plan for what another one has seen.
+    func plan(for look: Look) throws(Refusal) -> Look {
         try Look(desired, secrets, look.observed, for: goal, options: options, key: key)
     }
 

@@ -8,6 +8,8 @@ struct Ruling: Sendable {
     var sentence: String
     /// What is applied now: the plan, or a part of it.
     var part: Look?
+    /// What makes that part.
+    var goal = Goal.manifest
     var options = PlanOptions()
     /// By which it goes ahead.
     var grant: Grant?
@@ -32,8 +34,8 @@ struct Hearing {
     let now: Int64
     /// It is, and stays so for a while.
     let isOpen: Bool
-    /// The plan without some of its steps, and without what follows them.
-    let narrowed: (PlanOptions) -> Look?
+    /// Another plan for what was seen.
+    let replanned: (Goal, PlanOptions) -> Look?
 
     /// Whom the history names for the applies of a controller.
     static let actor = "matriarch watch"
@@ -108,8 +110,30 @@ struct Hearing {
             isWhole && Policy.Kind(step) != .repair
                 || !terms.needs(of: step).isSubset(of: isOpen ? [.window] : [])
         }
-        ruling.part = narrowed(ruling.options).flatMap { $0.plan.steps.isEmpty ? nil : $0 }
+        for goal in [revival, .manifest].compactMap(\.self) {
+            guard let part = replanned(goal, ruling.options), !part.plan.steps.isEmpty,
+                part.plan.blockers.isEmpty
+            else { continue }
+            (ruling.part, ruling.goal) = (part, goal)
+            break
+        }
         return ruling
+    }
+
+    /// What has stopped starts as it is. In the plan it may come after files or an image that have to wait.
+    private var revival: Goal? {
+        let stopped = plan.steps.compactMap { step -> Goal.Restart? in
+            switch step.action {
+            case .container(.start, let address, _), .container(.recreate, let address, _):
+                let container = look.observed.container(address)
+                guard container?.state == .exited, let since = container?.startedAt else {
+                    return nil
+                }
+                return .container(address, since: since)
+            default: return nil
+            }
+        }
+        return stopped.isEmpty ? nil : .restarted(stopped)
     }
 
     // MARK: - Approvals

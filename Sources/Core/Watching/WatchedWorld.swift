@@ -7,7 +7,7 @@ package protocol WatchedWorld: Sendable {
     /// The same moment on a clock in the policy's time zone.
     func local(_ moment: Int64) -> Int64
 
-    func session(_ options: PlanOptions) -> PlanningSession
+    var session: PlanningSession { get }
     func engine(_ session: PlanningSession, for user: any OperationUser) -> Engine
     func history() async -> HistoryReport
     func author() throws -> Author

@@ -79,7 +79,7 @@ package final class Watcher: Sendable {
             notes.manifest = order.manifest
         }
         do {
-            let session = world.session(PlanOptions())
+            let session = world.session
             var look = try await session.look(asking: [.applies])
             let terms = order.policy.terms(of: look.plan.cluster)
             let other =
@@ -158,7 +158,7 @@ package final class Watcher: Sendable {
         let ruling = Hearing(
             look: look, order: order, notes: notes, applies: applies, now: world.now,
             isOpen: world.staysOpen(order.policy.terms(of: look.plan.cluster).windows)
-        ) { try? session.replanned(look, options: $0) }.ruling
+        ) { try? session.aiming(at: $0, options: $1).plan(for: look) }.ruling
         if ruling.state == .matches {
             note(in: world) { notes in
                 notes.grant = nil
@@ -186,7 +186,8 @@ package final class Watcher: Sendable {
         }
         if isStopping { return nil }
         if let grant = ruling.grant { note(in: world) { $0.grant = grant } }
-        var engine = world.engine(world.session(ruling.options), for: user)
+        var engine = world.engine(
+            world.session.aiming(at: ruling.goal, options: ruling.options), for: user)
         let (effects, timed) = (
             engine.effects,
             part.plan.steps.filter { terms.needs(of: $0).contains(.window) }.map(\.action)

@@ -48,8 +48,8 @@ struct WatchedServers: WatchedWorld {
         return unsafe moment + Int64(parts.tm_gmtoff)
     }
 
-    func session(_ options: PlanOptions) -> PlanningSession {
-        servers.reading.planning(entry.desired, secrets, options: options, key: key)
+    var session: PlanningSession {
+        servers.reading.planning(entry.desired, secrets, options: PlanOptions(), key: key)
     }
 
     func engine(_ session: PlanningSession, for user: any OperationUser) -> Engine {
