@@ -59,23 +59,33 @@ extension Draft {
         where situation.observed.container(address)?.isOnServersNetwork == true {
             moving.append(address)
         }
-        let opened = moving.filter { exposures[$0]?.ports.contains(where: \.isOnEveryAddress) == true }
+        let opened = moving.filter {
+            exposures[$0]?.ports.contains(where: \.isOnEveryAddress) == true
+        }
         if !opened.isEmpty {
             block(
                 opened.map(\.service.rawValue).joined(separator: ", "),
-                seen: "a new container would be published on every address, past the server's own firewall",
+                seen:
+                    "a new container would be published on every address, past the server's own firewall",
                 expected: "ports on the private address alone", remedy: "Add --accept close-ports.")
         }
-        let etcd = Set(situation.desired.etcd.members.map(\.address).filter(moving.contains).map(\.node))
-        for member in topology.members where etcd.contains(member.node) && !moving.contains(member.address) {
+        let etcd = Set(
+            situation.desired.etcd.members.map(\.address).filter(moving.contains).map(\.node))
+        for member in topology.members
+        where etcd.contains(member.node) && !moving.contains(member.address) {
             let hosts = situation.container(of: member.name)?.variable("ETCD3_HOSTS")?.reveal()
             guard let known = hosts.map(ContainerDifference.hosts),
-                known.allSatisfy({ Endpoint(written: $0, orPort: ContainerPort.etcdClient)?.isOfOwnServer == true })
+                known.allSatisfy({
+                    Endpoint(written: $0, orPort: ContainerPort.etcdClient)?.isOfOwnServer == true
+                })
             else { continue }
             block(
-                member.name, seen: "it knows etcd on the loopback alone, where a new container does not answer",
+                member.name,
+                seen: "it knows etcd on the loopback alone, where a new container does not answer",
                 expected: "that it gets a new container, too",
-                remedy: "Add --accept close-ports, or change the members' image or environment in the same edit.")
+                remedy:
+                    "Add --accept close-ports, or change the members' image or environment in the same edit."
+            )
         }
     }
 }
