@@ -217,12 +217,18 @@ extension LabTests {
 
         /// The lab has no other servers for it. The origin's are not needed.
         private func clone(_ page: Page) throws {
+            // The empty cluster on the new servers has left data in the store, too.
+            let list = try page.type("matriarch backup list cluster.yaml")
+            let data = try #require(list.firstMatch(of: /The cluster's data \((\S+)\)/)).1
             try Lab.lab("reset", "node-1", "node-2", "node-3")
-            let staging = try Self.shop().replacing("shop", "staging")
-                .replacing("env: PGPASSWORD_STANDBY", "env: POSTGRES_PASSWORD").write()
+            let staging = page.manifest.replacing("lab-three", with: "staging")
+            try String(contentsOfFile: page.manifest, encoding: .utf8)
+                .replacing("shop", with: "staging")
+                .replacing("env: PGPASSWORD_STANDBY", with: "env: POSTGRES_PASSWORD")
+                .write(toFile: staging, atomically: true, encoding: .utf8)
             try page.type(
                 "matriarch restore cluster.yaml --to latest --as staging.yaml --accept data-loss",
-                ["staging.yaml": staging])
+                ["staging.yaml": "\(staging) --from \(data)"])
             try page.type("matriarch apply staging.yaml", ["staging.yaml": "\(staging) --yes"])
             #expect(try films(in: "staging") == "1001")
         }
