@@ -26,6 +26,7 @@ package final class WebListener: Sendable {
 
     private func accept(from socket: Int32) {
         let client = matriarch_accept(socket)
+        // Without a free descriptor it fails at once, again and again, and nothing tells when one is free.
         guard client >= 0 else { return _ = usleep(100_000) }
         let count = open.add(1, ordering: .relaxed).newValue
         let work: @Sendable () -> Void = {
