@@ -92,7 +92,7 @@ final class ApplyDisplay: OperationUser {
             }
             progress.begin()
         case .event(let event): running.withLock { $0?.progress }?.show(event)
-        case .ended(let report):
+        case .ended(let report, _):
             guard let running = running.withLock({ $0.take() }) else { return }
             running.progress.end()
             Console.write(

@@ -53,7 +53,8 @@ struct ApplyHistoryTests {
     func roundTrip() {
         let ended = self.ended(record("a-1"))
         let history = ApplyHistory(["n-1": lines(record("a-1"), ended)])
-        #expect(history.entries == [ApplyHistory.Entry(record: ended, nodes: ["n-1"])])
+        #expect(
+            history.entries == [ApplyHistory.Entry(record: ended, told: ["n-1": ended])])
         #expect(history.unreadable == [:])
     }
 
@@ -65,11 +66,8 @@ struct ApplyHistoryTests {
         let history = ApplyHistory([
             "n-2": lines(first, firstEnd), "n-1": lines(first, second),
         ])
-        #expect(
-            history.entries == [
-                ApplyHistory.Entry(record: second, nodes: ["n-1"]),
-                ApplyHistory.Entry(record: firstEnd, nodes: ["n-1", "n-2"]),
-            ])
+        #expect(history.entries.map(\.record) == [second, firstEnd])
+        #expect(history.entries.map(\.nodes) == [["n-1"], ["n-1", "n-2"]])
     }
 
     @Test("one that did not end is told from one that still runs by the lock")

@@ -109,7 +109,7 @@ struct RulingTests {
             record.ending = ApplyRecord.Ending(.nothingToDo, at: "")
             record.ending?.outcome = outcome
             record.ending?.steps = steps.map { ApplyRecord.Step(id: $0, outcome: "succeeded") }
-            applies.insert(ApplyHistory.Entry(record: record, nodes: []), at: 0)
+            applies.insert(ApplyHistory.Entry(record: record), at: 0)
         }
     }
 
@@ -194,6 +194,46 @@ struct RulingTests {
         var old = try update()
         try old.record("completed", actor: nil, manifest: "other", ago: 10_000)
         #expect(try old.ruling(policy(Self.all)).state == .applying)
+    }
+
+    /// One line "approved by" had it start what a person had stopped.
+    @Test("no line of one server's history ends the doubt after a person's stop")
+    func forged() throws {
+        var stopped = try update()
+        try stopped.record("completed", actor: nil, steps: ["stop:postgres-1"], ago: 60)
+        try stopped.record("completed", actor: Hearing.actor + ", approved by ada")
+        try stopped.record("completed", actor: nil)
+        stopped.applies[2].record.plan = "that of the stop"
+        let (stop, later) = (stopped.applies[2].record, stopped.applies.prefix(2).map(\.record))
+        var (harmless, own) = (stop, stop)
+        harmless.ending?.steps = []
+        own.author.actor = Hearing.actor
+        func ruling(_ histories: [ApplyRecord]...) throws -> Ruling {
+            let lines = histories.map {
+                Array($0.map(\.json.canonicalText).joined(separator: "\n").utf8)
+            }
+            let answers = zip(stopped.desired.nodes.map(\.name), lines)
+            stopped.applies = ApplyHistory(Dictionary(uniqueKeysWithValues: answers)).entries
+            return try stopped.ruling(policy(Self.all))
+        }
+        for lie in later + [harmless, own] {
+            #expect(try ruling([lie, stop], [stop], [stop]).part == nil, "\(lie)")
+        }
+        // What a server says that is not acted on counts for nothing.
+        let alone = ApplyHistory(["elsewhere": Array(later[1].json.canonicalText.utf8)]).entries
+        stopped.applies = alone + [ApplyHistory.Entry(record: stop)]
+        #expect(try stopped.ruling(policy(Self.all)).part == nil)
+        // Servers that were away have missed an apply, or its end.
+        var begun = later[1]
+        begun.ending = nil
+        #expect(try ruling([later[0]], [], []).state == .applying)
+        #expect(try ruling([stop, later[1]], [stop, begun], [stop, begun]).state == .applying)
+        var future = stop
+        future.startedAt = "2099-01-01T00:00:00Z"
+        #expect(try ruling([future], [], []).state == .applying)
+        for truth in later {
+            #expect(try ruling([stop], [stop, truth], [stop, truth]).state == .applying)
+        }
     }
 
     @Test("the pages show text as text, and the metrics have each family once")

@@ -133,7 +133,7 @@ struct Process: Sendable {
                 let worst = look.plan.steps.map(\.disruption).max() ?? .none
                 end.withLock { $0.announced = max($0.announced, worst) }
                 begins(look, interrupt)
-            case .ended(let report): watched.withLock { $0?.report = report }
+            case .ended(let report, _): watched.withLock { $0?.report = report }
             case .nothingWasLeft: end.withLock { $0.failure = "somebody else did it" }
             case .completed(let look): checkTexts(of: look)
             default: break
@@ -281,7 +281,7 @@ struct Process: Sendable {
                 let action = watched.actions[id]
             else { return }
             world.look { $0.isTold(outcome, of: action) }
-        case .ended(let report):
+        case .ended(let report, _):
             check("the report", ReportText.render(report, names: watched.names))
         default: break
         }

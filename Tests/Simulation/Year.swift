@@ -237,9 +237,10 @@ private struct WatchedYear: WatchedWorld {
 
     func history() -> HistoryReport {
         let lines = year.world.history.withLock { $0.suffix(24).joined(separator: "\n") }
+        let answers = process.desired.nodes.map { ($0.name, Array(lines.utf8)) }
         return HistoryReport(
-            cluster: "demo", history: ApplyHistory(["node-1": Array(lines.utf8)]), limit: 1,
-            unreachable: [:])
+            cluster: "demo", history: ApplyHistory(Dictionary(uniqueKeysWithValues: answers)),
+            limit: 1, unreachable: [:])
     }
 
     func author() -> Author {

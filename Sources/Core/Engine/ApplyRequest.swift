@@ -48,8 +48,8 @@ package enum ApplyEvent: Sendable {
     /// The steps of this plan are next. Until `ended`, requests to stop go to the run.
     case begins(Look)
     case event(Event)
-    /// The run is over, and recorded.
-    case ended(Report)
+    /// The run is over. The record is what the servers were given; `nil`: nothing was begun.
+    case ended(Report, ApplyRecord? = nil)
     /// The history on a node could not be written. That is no failure of the apply.
     case notRecorded(NodeName)
     /// Somebody else did it meanwhile.

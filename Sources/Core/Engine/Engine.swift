@@ -79,7 +79,7 @@ package struct Engine: Sendable {
         let report = await run(current, under: lock)
         record.ending = ApplyRecord.Ending(report, at: timestamp())
         await append(record, to: lock.nodes)
-        user.tell(.ended(report))
+        user.tell(.ended(report, record))
         switch report.outcome {
         case .completed, .nothingToDo:
             // What a new image brings is for the databases to say.

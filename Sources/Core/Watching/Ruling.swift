@@ -29,7 +29,7 @@ struct Hearing {
     let look: Look
     let order: Watcher.Order
     let notes: Watcher.Notes
-    /// The latest first, with those of this process that no server has.
+    /// The latest first, with those of this process.
     let applies: [ApplyHistory.Entry]
     let now: Int64
     /// It is, and stays so for a while.
@@ -146,7 +146,7 @@ struct Hearing {
         .max { $0.time < $1.time }
         guard let approval, !isRepeated(look, since: approval.time) else { return nil }
         // What was left of its plan had another id.
-        let isUsed = applies.map(\.record).contains {
+        let isUsed = applies.flatMap(\.versions).contains {
             $0.isCompleted && $0.began >= approval.time
                 && ($0.isApproved || approval.plan.hasPrefix($0.plan))
         }
@@ -180,10 +180,36 @@ struct Hearing {
         if plan.isAbsent {
             return Doubt(text: "nothing of the cluster is there", holdsRepairs: true)
         }
-        // An approval is a person's word, too, and ends the doubt.
-        guard let last = applies.map(\.record).first(where: { $0.author.actor != Self.actor }),
-            !last.isApproved, last.began > notes.settledAt
-        else { return nil }
+        // One server's word may hold it up, and sets nothing going (S14).
+        for entry in applies
+        where entry.record.author.actor != Self.actor && entry.record.began > notes.settledAt {
+            if entry.record.isApproved {
+                // An approval is a person's word, too, and ends the doubt.
+                if isAgreed(entry, on: \.isApproved) { return nil }
+            } else if isAgreed(entry, on: { $0 == entry.record }) {
+                return doubt(after: entry.record)
+            } else if entry.record.began <= now,
+                let doubt = entry.versions.compactMap(doubt(after:)).first
+            {
+                return doubt
+            }
+        }
+        return nil
+    }
+
+    /// Up to when the applies are over and done with, where the plan is empty now.
+    var settledAt: Int64 {
+        applies.map { min($0.record.began, isAgreed($0) { _ in true } ? now : now - 3600) }
+            .reduce(notes.settledAt, max)
+    }
+
+    /// By most servers that could be acted on. Its own applies need none.
+    private func isAgreed(_ entry: ApplyHistory.Entry, on fact: (ApplyRecord) -> Bool) -> Bool {
+        entry.told.isEmpty
+            || look.reached.count { entry.told[$0].map(fact) == true } * 2 > look.reached.count
+    }
+
+    private func doubt(after last: ApplyRecord) -> Doubt? {
         let verbs = Set((last.ending?.steps ?? []).map { $0.id.rawVerb })
         let rows = [
             (!last.isCompleted, "did not finish an apply", true),
@@ -201,16 +227,20 @@ struct Hearing {
     /// A fault of the comparison, or of the cluster, would be repeated every few minutes.
     private func isRepeated(_ look: Look, since approval: Int64) -> Bool {
         let isRepair = look.plan.steps.allSatisfy { Policy.Kind($0) == .repair }
-        let tries = tries(of: look, since: max(approval, now - (isRepair ? 1 : 7) * 86_400))
-        return tries.count { $0.ending != nil && $0.ending?.outcome != "interrupted" } >= 2
-    }
-
-    private func tries(of look: Look, since moment: Int64) -> [ApplyRecord] {
+        let since = max(approval, now - (isRepair ? 1 : 7) * 86_400)
         let plan = ReviewedPlan(look.plan, in: look.topology).identity
-        return applies.map(\.record).filter {
-            $0.plan == plan && $0.author.manifestDigest == order.manifest && $0.began >= moment
+        let tries = applies.count { entry in
+            entry.versions.contains {
+                $0.plan == plan && $0.author.manifestDigest == order.manifest && $0.began >= since
+                    && $0.ending != nil && $0.ending?.outcome != "interrupted"
+            }
         }
+        return tries >= 2
     }
+}
+
+extension ApplyHistory.Entry {
+    fileprivate var versions: [ApplyRecord] { [record] + nodes.compactMap { told[$0] } }
 }
 
 extension ApplyRecord {

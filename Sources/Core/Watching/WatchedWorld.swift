@@ -43,7 +43,7 @@ final class WatchedApply: OperationUser {
         var progress: ProgressLines?
         var began: Int64 = 0
         var lines: [String] = []
-        var report: Report?
+        var record: ApplyRecord?
         var isStopped = false
     }
 
@@ -54,7 +54,7 @@ final class WatchedApply: OperationUser {
 
     var lines: [String] { state.withLock { $0.lines } }
     /// `nil`: no step was begun.
-    var report: Report? { state.withLock { $0.report } }
+    var record: ApplyRecord? { state.withLock { $0.record } }
 
     /// A second request would leave the running steps alone.
     func stop() {
@@ -76,7 +76,7 @@ final class WatchedApply: OperationUser {
             case .event(.interruptReceived): line = "running steps end, and no new step starts"
             case .event(let event):
                 line = state.progress?.line(for: event, at: .seconds(max(0, clock() - state.began)))
-            case .ended(let report): state.report = report
+            case .ended(_, let record): state.record = record
             default: break
             }
             if let line { state.lines = state.lines.suffix(199) + [line] }

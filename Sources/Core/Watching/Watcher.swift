@@ -38,7 +38,7 @@ package final class Watcher: Sendable {
         var notes = Notes()
         var sight: WatchSight
         var history: HistoryReport?
-        /// Its own, in case no server has them.
+        /// Its own, of which it needs no server's word.
         var applies: [ApplyHistory.Entry] = []
         var logged: String?
         /// What its last apply came to, until that is told.
@@ -114,15 +114,11 @@ package final class Watcher: Sendable {
             return other == nil && terms.answers != nil && ruling.state != .busy
                 && isProofDue(look, terms, world)
         } catch {
-            await fail(error.lines(about: sight.cluster).joined(separator: " "), in: world)
+            let reason = error.lines(about: sight.cluster).joined(separator: " ")
+            state.withLock { $0.sight.fail(reason, at: world.now) }
+            await tell(in: world, isSilent: false)
             return false
         }
-    }
-
-    /// No look came about.
-    package func fail(_ reason: String, in world: some WatchedWorld) async {
-        state.withLock { $0.sight.fail(reason, at: world.now) }
-        await tell(in: world, isSilent: false)
     }
 
     private func rule(
@@ -152,18 +148,18 @@ package final class Watcher: Sendable {
             state.history = history.map { $0.onlyLatest }
             return (state.notes, state.applies)
         }
-        let ids = Set(recorded.map(\.record.author.apply))
-        let applies = (recorded + own.filter { !ids.contains($0.record.author.apply) })
+        let ids = Set(own.map(\.record.author.apply))
+        let applies = (own + recorded.filter { !ids.contains($0.record.author.apply) })
             .sorted { $0.record.began > $1.record.began }
-        let ruling = Hearing(
+        let hearing = Hearing(
             look: look, order: order, notes: notes, applies: applies, now: world.now,
             isOpen: world.staysOpen(order.policy.terms(of: look.plan.cluster).windows)
-        ) { try? session.aiming(at: $0, options: $1).plan(for: look) }.ruling
+        ) { try? session.aiming(at: $0, options: $1).plan(for: look) }
+        let ruling = hearing.ruling
         if ruling.state == .matches {
             note(in: world) { notes in
                 notes.grant = nil
-                notes.settledAt = max(
-                    notes.settledAt, min(applies.first?.record.began ?? 0, world.now))
+                notes.settledAt = hearing.settledAt
             }
         }
         return ruling
@@ -197,10 +193,6 @@ package final class Watcher: Sendable {
                 !timed.contains(action) || terms.windows.isOpen(at: world.local(world.now))
             }
         }
-        var record = ApplyRecord(
-            author: author, cluster: cluster.rawValue,
-            plan: ReviewedPlan(part.plan, in: part.topology).identity,
-            stepCount: part.plan.steps.count, startedAt: Moments.text(of: world.now))
         var failure: String?
         do {
             try await engine.apply(
@@ -210,8 +202,7 @@ package final class Watcher: Sendable {
         } catch {
             failure = error.lines(about: cluster).joined(separator: " ")
         }
-        guard let report = user.report else { return failure }
-        record.ending = ApplyRecord.Ending(report, at: Moments.text(of: world.now))
+        guard var record = user.record else { return failure }
         record.ending?.steps = []
         let end = record.ending?.outcome ?? ""
         if ruling.grant != nil, end == RunOutcome.completed.key {
@@ -219,7 +210,7 @@ package final class Watcher: Sendable {
         }
         state.withLock { state in
             state.applies =
-                state.applies.suffix(9) + [ApplyHistory.Entry(record: record, nodes: [])]
+                state.applies.suffix(9) + [ApplyHistory.Entry(record: record)]
             state.sight.applies[end, default: 0] += 1
             state.outcome =
                 "Plan \(record.plan) of \(plural(record.stepCount, "step")): \(end)"

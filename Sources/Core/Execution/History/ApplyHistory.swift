@@ -3,8 +3,10 @@
 package struct ApplyHistory: Equatable, Sendable {
     package struct Entry: Equatable, Sendable {
         package var record: ApplyRecord
+        /// What each node has of it. They may differ.
+        var told: [NodeName: ApplyRecord] = [:]
         /// That have it, by name.
-        package var nodes: [NodeName]
+        package var nodes: [NodeName] { told.keys.sorted() }
         /// Its lock is held right now.
         package var isRunning = false
     }
@@ -25,7 +27,7 @@ package struct ApplyHistory: Equatable, Sendable {
     ///   - answers: of each node that answered, its history's lines.
     ///   - running: the ids of the applies that hold locks.
     package init(_ answers: [NodeName: [UInt8]], running: Set<String> = []) {
-        var found: [String: Entry] = [:]
+        var found: [[String?]: [NodeName: ApplyRecord]] = [:]
         var begun: [Command: Int] = [:]
         for (node, bytes) in answers.sorted(by: { $0.key < $1.key }) {
             for line in bytes.split(separator: UInt8(ascii: "\n")) {
@@ -37,15 +39,13 @@ package struct ApplyHistory: Equatable, Sendable {
                     }
                     continue
                 }
-                let apply = record.author.apply
-                var entry = found[apply] ?? Entry(record: record, nodes: [])
-                if entry.record.ending == nil { entry.record = record }
-                if entry.nodes.last != node { entry.nodes.append(node) }
-                entry.isRunning = entry.record.ending == nil && running.contains(apply)
-                found[apply] = entry
+                // A node that tells of another beginning tells of another apply (S14).
+                let author = record.author
+                let start = [author.apply, author.actor, author.manifestDigest, record.startedAt]
+                if found[start]?[node]?.ending == nil { found[start, default: [:]][node] = record }
             }
         }
-        entries = found.values.sorted {
+        entries = found.values.compactMap { Entry($0, running: running) }.sorted {
             let (left, right) = ($0.record, $1.record)
             return (left.startedAt, left.author.apply) > (right.startedAt, right.author.apply)
         }
@@ -77,6 +77,21 @@ package struct ApplyHistory: Equatable, Sendable {
             $0.plan == identity && $0.author.manifestDigest == manifest
                 && $0.ending?.outcome == RunOutcome.completed.key
         }
+    }
+}
+
+extension ApplyHistory.Entry {
+    /// With the ending that most nodes have, if one has any.
+    fileprivate init?(_ told: [NodeName: ApplyRecord], running: Set<String>) {
+        let records = told.keys.sorted().compactMap { told[$0] }
+        let ended = records.filter { $0.ending != nil }
+        func count(_ record: ApplyRecord) -> Int { records.count { $0 == record } }
+        guard let record = ended.max(by: { count($0) < count($1) }) ?? records.first else {
+            return nil
+        }
+        self.init(
+            record: record, told: told,
+            isRunning: record.ending == nil && running.contains(record.author.apply))
     }
 }
 

@@ -59,7 +59,7 @@ package struct NewsJSON: Sendable {
                 "step_count": .int(Int64(look.plan.steps.count)),
             ]
         case .event(let event): return told(event)
-        case .ended(let report):
+        case .ended(let report, _):
             return [
                 "event": .string("ended"), "outcome": .string(report.outcome.key),
                 "reason": report.outcome.reason.map { .string($0) },
