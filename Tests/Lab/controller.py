@@ -20,6 +20,9 @@ import threading
 import time
 import urllib.request
 
+sys.dont_write_bytecode = True
+from browser import Browser  # noqa: E402
+
 LAB = pathlib.Path(__file__).resolve().parent
 PAGE = (LAB.parents[1] / "docs/controller.md").read_text()
 BLOCKS = [re.sub(r"(?m)^    ", "", block) for block in PAGE.split("\n\n") if block.startswith("    ")]
@@ -47,6 +50,18 @@ def get(path, body=None, place=PLACE):
 
 def state(place=PLACE):
     return re.findall(r'matriarch_watch_state\{.*state="(\w+)"\} 1', get("/metrics", place=place))
+
+
+def screenshots(name, path, *words):
+    """On a desk and on a phone. They stay in .state/screenshots, for a look."""
+    (LAB / ".state/screenshots").mkdir(exist_ok=True)
+    with Browser() as browser:
+        for width in 1200, 360:
+            sight = browser.see(PLACE + path, width)
+            (LAB / f".state/screenshots/{name}-{width}.png").write_bytes(sight.png)
+            assert all(word in sight.text for word in words), f"{name} shows {sight.text}"
+            assert sight.width <= width, f"{name} needs {sight.width} pixels of {width}"
+            assert all(address.startswith(PLACE) for address in sight.requests), sight.requests
 
 
 class Team:
@@ -156,6 +171,9 @@ def page(team):
     controller = team.start(applying)
     until("it waits for an approval", lambda: state() == ["approval"])
     assert re.search("Approve: .*", told)[0] in get("/clusters/lab/plan"), "plan names another id"
+    screenshots("fleet", "/", "lab is healthy", "waiting for approval")
+    screenshots("status", "/clusters/lab/status", "postgres-2", "streaming")
+    screenshots("plan", "/clusters/lab/plan", "switch over", "Approve: lab")
     team.approve("git -c", key="other")
     until("a stranger's approval is none", lambda: "not signed by one of the approvers" in get("/"))
     team.server(1, "docker stop lab-haproxy-1")
@@ -165,11 +183,12 @@ def page(team):
     until("it waits for a window", lambda: state() == ["window"])
     team.policy(is_open=True)
     until("the page shows the apply", lambda: re.search("At work.*done +postgres-.: recreate", get("/clusters/lab/status"), re.S))
+    screenshots("apply", "/clusters/lab/status", "At work", "recreate")
     controller.kill()
     controller.wait()
     team.start(applying)
     until("the next one finishes it", team.is_calm)
-    assert "approved by ada" in get("/clusters/lab/history")
+    screenshots("history", "/clusters/lab/history", "approved by ada")
     until("it proves a backup", lambda: "the newest backup is good" in team.log())
 
     team.edit("stats: 7000", "stats: 7001")

@@ -59,7 +59,7 @@ package struct WatchPages: Sendable {
                 <meta name="viewport" content="width=device-width, initial-scale=1">
                 <meta http-equiv="refresh" content="\(isLive ? 2 : 20)">
                 <title>\(title.inHTML)</title>
-                <style>\(PlanHTML.sheet)nav *{margin-right:1rem}pre{white-space:pre-wrap;overflow-wrap:anywhere}</style>
+                <style>\(PlanHTML.sheet)nav *{margin-right:1rem}.word{white-space:nowrap}pre{white-space:pre-wrap;overflow-wrap:anywhere}</style>
                 \(links)\(problems.map { "<p class=\"alarm\">\($0.inHTML)</p>\n" }.joined())\(body)</html>
 
                 """)
@@ -106,8 +106,14 @@ package struct WatchPages: Sendable {
             : "<h2>\(sight.state == .applying ? "At work" : "Its last apply")</h2>\n"
                 + lines(sight.progress)
         if sight.state == .applying { text += progress }
-        text += PlanHTML.table(
-            "Members", ClusterStatus.heads, sight.members.map { $0.map(\.inHTML) })
+        // A name is not broken at its hyphen.
+        let members = sight.members.map { row in
+            row.map {
+                $0.contains(" ") || $0.count > 30
+                    ? $0.inHTML : "<span class=\"word\">\($0.inHTML)</span>"
+            }
+        }
+        text += PlanHTML.table("Members", ClusterStatus.heads, members)
         text += PlanHTML.table(
             "Besides", ["", ""], sight.facts.map { ["<b>\($0[0].inHTML)</b>", $0[1].inHTML] })
         if sight.state != .applying { text += progress }
