@@ -1,0 +1,68 @@
+"""What a controller takes from a repository, with the real git and ssh-keygen."""
+
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "Sources/Core/Watching/source.sh"
+
+
+class Source(unittest.TestCase):
+    def setUp(self):
+        self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.type("""mkdir -p state/source origin; for key in ada eve; do ssh-keygen -qt ed25519 -N '' -f $key; done
+            echo "ada $(cat ada.pub)" > signers
+            git config --global user.name a; git config --global user.email a@example.com
+            git config --global gpg.format ssh; git init -qb main origin""")
+        self.commit("ada", "first")
+        self.assertEqual(self.fetch(), (["whole"], "first"))
+
+    def type(self, lines):
+        return subprocess.check_output(["sh", "-ec", lines], cwd=self.home, text=True,
+                                       env={"PATH": os.environ["PATH"], "HOME": str(self.home)})
+
+    def commit(self, key, content, subject="edit"):
+        self.type(f"""cd origin; printf {content} > file; git add file
+            git -c user.signingKey=~/{key} commit -qS --allow-empty -m '{subject}'""")
+
+    def fetch(self):
+        """What it says, and what the file has then."""
+        said = self.type(f"cd state/source; sh {SCRIPT} fetch ~/origin main ~/signers")
+        return said.splitlines(), self.type("cat state/source/file")
+
+    def refuses(self, words, content):
+        said, found = self.fetch()
+        self.assertIn(words, said[0])
+        self.assertEqual(found, content)
+
+    def test_a_strangers_commit_is_not_taken_nor_a_signed_one_on_top_of_it(self):
+        for key in "eve", "ada":
+            self.commit(key, key)
+            self.refuses("is not signed by one of the committers", "first")
+
+    def test_an_older_commit_is_not_taken_also_where_the_clone_was_lost(self):
+        self.commit("ada", "second")
+        self.assertEqual(self.fetch(), (["whole"], "second"))
+        self.type("git -C origin reset -q --hard HEAD^")
+        self.refuses("does not follow the one before", "second")
+        self.type("rm -rf state/source/.git")
+        self.refuses("does not follow the one before", "second")
+
+    def test_a_damaged_clone_is_made_anew(self):
+        self.type("cd state/source/.git; touch index.lock; echo x > index; find objects -type f -delete")
+        self.commit("ada", "second")
+        self.fetch()
+        self.assertEqual(self.fetch(), (["whole"], "second"))
+
+    def test_a_repository_that_is_away_leaves_the_last_commit(self):
+        self.type("mv origin away")
+        self.refuses("the repository could not be fetched", "first")
+
+    def test_only_an_approvers_empty_commit_approves(self):
+        self.commit("ada", "first", "Approve: shop good")
+        self.commit("eve", "first", "Approve: shop foreign")
+        self.commit("ada", "other", "Approve: shop changing")
+        said = self.type(f"cd state/source; sh {SCRIPT} fetch ~/origin main ''; sh {SCRIPT} commits ~/signers").splitlines()
+        self.assertEqual([line.split()[:4] for line in said if line.startswith("approval")], [["approval", "ada", "shop", "good"]])
