@@ -50,11 +50,11 @@ def fleet(count):
     return folder
 
 
-def looked():
-    """How many clusters have a leader that was seen."""
+def counted(pattern):
+    """How many metrics begin so."""
     try:
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        return len(re.findall(r"(?m)^matriarch_etcd_spare_votes\{.* 1$", opener.open(f"http://{PLACE}/metrics").read().decode()))
+        return len(re.findall(f"(?m)^matriarch_{pattern}", opener.open(f"http://{PLACE}/metrics").read().decode()))
     except OSError:
         return 0
 
@@ -70,7 +70,7 @@ def measure(count):
             ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts; exec "$@"', f"{folder}/hosts", *words],
             env=dict(os.environ, **lab.secrets()), stdout=log, stderr=log)
     try:
-        while looked() < count:
+        while counted("watch_look_timestamp_seconds{") < count:
             if process.poll() is not None or time.monotonic() - start > 60 + 3 * count:
                 raise BenchError(f"not all clusters were looked at; see {folder}/log")
             time.sleep(count / 60)
@@ -78,8 +78,8 @@ def measure(count):
         with open(f"/proc/{process.pid}/stat") as file:
             cpu = sum(map(int, file.read().split()[13:15])) / os.sysconf("SC_CLK_TCK")
         with open(f"/proc/{process.pid}/status") as file:
-            peak, now = (int(size) << 10 for size in re.findall(r"Vm(?:HWM|RSS):\s+(\d+)", file.read()))
-        return wall, cpu, peak, now
+            peak, now = (int(size) << 10 for size in re.findall(r"(?:VmHWM|RssAnon):\s+(\d+)", file.read()))
+        return wall, cpu, peak, now, counted("healthy{.* 1$")
     finally:
         process.terminate()
         process.wait()
@@ -94,11 +94,11 @@ def main():
     print("A round of matriarch watch; the servers share the two cores with it")
     kept = True
     for count in chosen.clusters:
-        wall, cpu, peak, now = measure(count)
+        wall, cpu, peak, now, whole = measure(count)
         holds = wall <= ROUND_BAR and now <= MEMORY_BARS.get(count, now)
         kept = kept and holds
         print(f"{count:4} clusters: {wall:.0f} s, of them {cpu:.1f} s of its own processor time;"
-              f" {now / 2**20:.0f} MiB afterwards, {peak / 2**20:.0f} MiB at most {verdict(holds)}")
+              f" {now / 2**20:.0f} MiB of its own, {peak / 2**20:.0f} MiB at most with its files; {whole} seen as healthy {verdict(holds)}")
     return 1 if chosen.enforce and not kept else 0
 
 
