@@ -45,7 +45,7 @@ extension Checks {
         for mode in [declared, settings["parameters"]].map({ $0["archive_mode"] })
         where ["off", "false", "no", "0"].contains(mode.text?.lowercased()) {
             error(
-                mode.mark, "archive_mode is off, and without the log no backup can be restored",
+                mode.mark, "archive_mode is off, and without the WAL no backup can be restored",
                 hint: "take it out; backups turn it on")
         }
         for (group, name) in [
@@ -53,9 +53,9 @@ extension Checks {
         ] where settings[group][name].isPresent {
             warn(
                 settings[group][name].keyMark,
-                "postgres.spiloConfiguration.postgresql.\(group).\(name) keeps the log away from"
+                "postgres.spiloConfiguration.postgresql.\(group).\(name) keeps the WAL away from"
                     + " backups",
-                hint: "take it out: without the log no backup can be restored")
+                hint: "take it out: without the WAL no backup can be restored")
         }
     }
 
@@ -75,14 +75,15 @@ extension Checks {
         }
     }
 
-    /// With an older WAL-G nobody can look into the store.
     private mutating func warnOfOldSpilo(_ image: View) {
         let name = ImageReference(image.text ?? "")
         guard name.isPlainSpilo, let tag = name.tag, tag.first?.isNumber == true,
-            !tag.replacing("-p", with: ".").isVersion(since: [3, 3, 2])
+            !Oldest.spiloWithBackups.isMet(by: tag)
         else { return }
         warn(
             image.mark, "the WAL-G of Spilo \(tag) is too old for backups",
-            hint: "take 4.0-p3 or later; 3.3-p2 is the first that can do it")
+            hint:
+                "take 4.0-p3 or later; \(Oldest.spiloWithBackups.rawValue) is the first that can do it"
+        )
     }
 }

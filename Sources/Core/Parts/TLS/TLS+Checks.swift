@@ -13,11 +13,11 @@ extension Checks {
                 hint: "the authority's key is made from it. Make one: openssl rand -hex 24")
         }
         if let tag = desired.etcd.image.tag?.drop(while: { $0 == "v" }), tag.hasPrefix("3."),
-            !String(tag).isVersion(since: [3, 5])
+            !Oldest.etcdWithTLS.isMet(by: String(tag))
         {
             error(
                 root["etcd"]["image"].mark, "etcd \(tag) is too old for tls",
-                expected: "3.5 or later")
+                expected: "\(Oldest.etcdWithTLS.rawValue) or later")
         }
         let postgres = root["postgres"]
         for (name, value) in postgres["environment"].entries {

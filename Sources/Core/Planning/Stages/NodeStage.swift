@@ -79,10 +79,10 @@ struct NodeStage: Stage {
                 remedy: "Install the docker compose plugin (v2) on \(node), then try again.")
             return false
         }
-        // It has no `up --pull`.
-        guard compose.first?.isNumber != true || compose.isVersion(since: [2, 8]) else {
+        guard compose.first?.isNumber != true || Oldest.compose.isMet(by: compose) else {
             draft.block(
-                node, seen: "docker compose \(compose)", expected: "2.8 or later",
+                node, seen: "docker compose \(compose)",
+                expected: "\(Oldest.compose.rawValue) or later",
                 remedy: "Update the docker compose plugin on \(node), then try again.")
             return false
         }
