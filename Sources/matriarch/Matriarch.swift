@@ -68,9 +68,9 @@ struct Matriarch: AsyncParsableCommand {
             Exit codes:
 
               0   done, or nothing to do
-              1   error, or something is down or could not be looked at
+              1   error, or something is down or could not be checked
               2   there are changes (plan --detailed-exitcode)
-              3   refused: a stale plan, a hazard not accepted, a lock not free
+              3   refused: something in the way, a stale plan, a hazard, a lock
               4   apply stopped part-way
               64  wrong usage
             """,

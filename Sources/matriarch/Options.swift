@@ -64,9 +64,8 @@ struct ConsentOptions: ParsableArguments {
     @Flag(
         name: .shortAndLong,
         help: """
-            Do not ask. Without --plan, plan again under the lock and apply that. If somebody else \
-            had the lock first, apply only what is left of the first plan. Needed where there is \
-            no terminal.
+            Do not ask. Without --plan, apply what is planned once the lock is taken. After a wait \
+            for the lock, apply only what is left of the plan shown. Needed without a terminal.
             """) var yes = false
 
     @Option(

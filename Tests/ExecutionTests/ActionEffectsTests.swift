@@ -258,7 +258,7 @@ struct ActionEffectsTests {
     func missing() throws {
         var dark = Self.observed
         dark.nodes["n2"] = .unreachable("no route")
-        #expect(throws: MissingFact("n2 could not be looked at: no route")) {
+        #expect(throws: MissingFact("n2 could not be checked: no route")) {
             try summaries(.member(.restart, "pg-2"), dark)
         }
     }

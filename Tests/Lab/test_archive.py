@@ -99,7 +99,7 @@ class ArchiveTests(ArchiveCase):
         new.archive("forget")
         self.assertRegex(new.answer("look")["gap"], "^20.*Z$")
         self.assertEqual(self.member("too-short", "died").archive("restore", "latest"),
-                         (1, "", f"The store has lost {lost.stem}, a file of the log."))
+                         (1, "", f"The store has lost {lost.stem}, a WAL file."))
         # The image that restores may lack a library.
         with open(new.data / "postgresql.conf", "a", encoding="utf-8") as file:
             file.write("shared_preload_libraries = gone\n")
@@ -246,7 +246,7 @@ class ArchiveTests(ArchiveCase):
             self.member("p2", "incomplete"): (
                 "damaged", "The backup is damaged: a part of it is missing."),
             self.member("p3", "gap"): (
-                "missing", f"The store has lost {files[-3].stem}, a file of the log."),
+                "missing", f"The store has lost {files[-3].stem}, a WAL file."),
             self.member("no-label", "no-label"): (
                 "damaged", "The backup is damaged: a part of it is missing."),
             self.member("no-log", "no-log"): (
@@ -317,7 +317,7 @@ class ArchiveTests(ArchiveCase):
         (self.copy("headless") / "wal_005" / f"{first}.json").unlink()
         self.assertEqual(
             self.member("headless", "headless").archive("check", "latest"),
-            (1, "", f"The store has lost {first}, the file of the log that this backup begins with."))
+            (1, "", f"The store has lost {first}, the WAL file that this backup begins with."))
 
     def test_a_copy_leaves_room_for_others(self):
         member = self.member("crowded")
@@ -368,7 +368,7 @@ class ArchiveTests(ArchiveCase):
             file.unlink()
         member = self.member("newer-gap", "newer-gap")
         member.use_newer()
-        self.assertRegex(member.archive("check", "latest")[2], "^The store lacks a part of the log.")
+        self.assertRegex(member.archive("check", "latest")[2], "^The store lacks a part of the WAL.")
 
     def test_a_good_proof_is_kept_in_the_store(self):
         self.copy("good")
@@ -523,7 +523,7 @@ class ArchiveTests(ArchiveCase):
         for command in ("backup", "flush"):
             self.assertEqual(
                 member.archive(command),
-                (1, "", "archive_mode is off, and without the log no backup can be restored."))
+                (1, "", "archive_mode is off, and without the WAL no backup can be restored."))
 
     def test_every_store_gets_everything_and_one_that_fails_is_named(self):
         member = Member(self.folder, "twice", self.store.port, WALG_S3_PREFIX="s3://bucket/first",
@@ -813,7 +813,7 @@ class ArchiveTests(ArchiveCase):
         for file in (late, late.with_suffix(".lz4")):
             file.rename(self.folder / file.name)
         member = self.member("waits", "late")
-        self.assertRegex(member.archive("check", "latest")[2], "^The store lacks a part of the log.")
+        self.assertRegex(member.archive("check", "latest")[2], "^The store lacks a part of the WAL.")
         self.store.set_age(folder, 10)
         waits = member.folder / "waits"
         member.program("sleep", f'[ $1 != 2 ] || touch {waits}; exec /usr/bin/sleep "$@"')
@@ -844,7 +844,7 @@ class ArchiveTests(ArchiveCase):
         self.assertEqual(member.archive("restore", self.between[1])[::2], (0, ""))
         self.assertEqual(self.films(member), "2")
         self.assertRegex(self.member("not-there", "cut").archive("check", "latest")[2],
-                         "^The store lacks a part of the log.")
+                         "^The store lacks a part of the WAL.")
 
     def test_a_backup_leaves_memory_and_time_to_the_database(self):
         asked = self.leader.folder / "asked"

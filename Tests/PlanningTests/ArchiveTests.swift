@@ -81,7 +81,7 @@ import Testing
             world.observed.members["postgres-2"] = .unreachable("timed out")
             #expect(
                 try check(.healthyCopy(besides: "postgres-1"), world)
-                    == .wait("no other healthy copy of the data is known"))
+                    == .wait("no other healthy member is known"))
         }
         // The tag came with 3.3.0.
         #expect(

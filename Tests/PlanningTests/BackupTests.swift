@@ -415,6 +415,6 @@ struct BackupTests {
         #expect(steps.contains("restore:postgres-1") && steps.last == "backup")
         world.lose("node-3", members: ["postgres-3"], etcd: ["etcd-3"])
         let plan = try world.plan(for: goal)
-        #expect(plan.steps == [] && plan.blockers.map(\.seen) == ["node-3 could not be looked at"])
+        #expect(plan.steps == [] && plan.blockers.map(\.seen) == ["node-3 could not be checked"])
     }
 }

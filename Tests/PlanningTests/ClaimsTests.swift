@@ -191,7 +191,7 @@ struct ClaimsTests {
         #expect(
             try world.plan().blockers.first?.seen
                 == "web-1 has a container of it, and others list it on node-3, which could not be"
-                + " looked at")
+                + " checked")
     }
 
     @Test("to a member of etcd must not choose the data directory of the real one")

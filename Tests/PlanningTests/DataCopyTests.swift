@@ -237,7 +237,7 @@ struct DataCopyTests {
         copies.copies["postgres-1"] = .known(own)
         #expect(
             copies.whyNotCopied
-                == "postgres-1 has 1.5 GiB free, and a copy of its log takes 1.0 GiB")
+                == "postgres-1 has 1.5 GiB free, and a copy of its WAL takes 1.0 GiB")
         own.room = .mebibytes(3000)
         copies.copies["postgres-1"] = .known(own)
         #expect(

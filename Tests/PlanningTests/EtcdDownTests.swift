@@ -34,7 +34,7 @@ import Testing
             #expect(verdict() == .holds)
         }
         world.lose("node-2", members: [], etcd: [])
-        #expect(verdict() == .wait("the container of \(address) could not be looked at"))
+        #expect(verdict() == .wait("the container of \(address) could not be checked"))
         #expect(Rules.needs(.containerDown(address)) == [.node("node-2"), .etcd])
     }
 }

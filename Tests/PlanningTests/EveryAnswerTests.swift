@@ -235,7 +235,7 @@ struct EveryAnswerTests {
         }
         if now.isOnItsWay { found.append("a member that is on its way is cut off") }
         if now.replica == "unknown" {
-            found.append("a member that could not be looked at goes down")
+            found.append("a member that could not be checked goes down")
         }
         if now.replicaStreams, !now.isOtherWell {
             found.append("a copy goes down while another is none")

@@ -41,7 +41,7 @@ import Testing
         let creation = proposal.plan.steps.first { $0.id == "bootstrap:postgres-1" }
         #expect(
             creation?.words(in: proposal.topology).detail
-                == "ports 5432, 8008; data in /srv/postgres, log in /srv/wal")
+                == "ports 5432, 8008; data in /srv/postgres, WAL in /srv/wal")
         for (volume, folder) in [
             ("etcd-1", "/srv/etcd/crm_etcd-1"), ("postgres-1", "/srv/postgres/crm_postgres-1"),
             ("postgres-1.wal", "/srv/wal/crm_postgres-1.wal"),

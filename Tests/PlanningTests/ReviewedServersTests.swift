@@ -34,7 +34,7 @@ struct ReviewedServersTests {
         for edit in edits {
             let plan = try plan { edit(&$0.nodes[1]) }
             let alarm =
-                "node-2 could not be looked at: its address or login is not the reviewed manifest's,"
+                "node-2 could not be checked: its address or login is not the reviewed manifest's,"
                 + " so it was not asked"
             #expect(plan.alarms.map(\.text).contains(alarm), "\(plan)")
             #expect(plan.health == .unknown)
@@ -45,7 +45,7 @@ struct ReviewedServersTests {
     func newAndGone() throws {
         let added = try plan { $0.nodes.append(Node(name: "node-4", address: "198.51.100.9")) }
         let alarm =
-            "node-4 could not be looked at: it is not in the reviewed manifest, so it was not asked"
+            "node-4 could not be checked: it is not in the reviewed manifest, so it was not asked"
         #expect(added.alarms.map(\.text).contains(alarm), "\(added)")
         var fewer = world.desired
         fewer.nodes.removeLast()

@@ -345,7 +345,7 @@ import Testing
             $0.observed.views = [:]
             $0.observed.nodes["node-2"] = .unreachable("no route")
         }
-        #expect(unseen.check(rule) == .refused("node-2 could not be looked at: no route"))
+        #expect(unseen.check(rule) == .refused("node-2 could not be checked: no route"))
     }
 
     @Test("Postgres restarts only where Patroni asks for it")
@@ -404,7 +404,7 @@ import Testing
                 world.observed.members[name] = .unreachable("timed out")
             }
         }
-        #expect(last.check(rule) == .wait("no other healthy copy of the data is known"))
+        #expect(last.check(rule) == .wait("no other healthy member is known"))
     }
 
     @Test("the lead goes to a healthy copy alone")

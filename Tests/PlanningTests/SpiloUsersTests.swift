@@ -150,7 +150,7 @@ struct SpiloUsersTests {
         #expect(
             try world.plan().steps.map(\.causes.first) == [
                 .broken(
-                    "newer images of Postgres keep realtime from the log of changes until they are told"
+                    "newer images of Postgres keep realtime from reading the WAL until they are told"
                         + " to let it read. This step tells them")
             ])
     }

@@ -44,7 +44,7 @@ struct StatusTests {
         world.observed.applies = ["node-1": "held\napply-1\n4711\n\(holder.line)\n\(history)\n"]
         #expect(
             try status(world).next == [
-                "wait until the apply of ada@laptop has ended, which runs now; then look again"
+                "ada@laptop applies changes now. When that has ended, run status again"
             ])
         world.observed.applies = ["node-1": "free\n\(history)\n"]
         #expect(try status(world).next.isEmpty)

@@ -58,7 +58,7 @@ struct PlanMarkdownTests {
                 ### No changes planned. shop is down: nobody leads (and 1 more).
 
                 - **nobody leads**
-                - **hil-2 could not be looked at: timed out**
+                - **hil-2 could not be checked: timed out**
 
                 <details><summary>Notes: 1</summary>
 
@@ -91,8 +91,8 @@ struct PlanMarkdownTests {
         for text in [PlanText.render(told), PlanMarkdown.render([told]), PlanHTML.render([told])] {
             #expect(
                 text.contains(
-                    "Nothing of shop could be compared with the manifest, as no server could be looked"
-                        + " at."))
+                    "Nothing of shop could be compared with the manifest, as no server could be checked"
+                        + "."))
             #expect(!text.contains("No changes") && !text.contains("matches"))
         }
     }

@@ -79,9 +79,9 @@ struct PlanTextTests {
         #expect(
             PlanText.render(PlanReport(plan, in: Scenario.topology)) == """
                 Needs attention
-                  ! hil-2 could not be looked at: connection refused
+                  ! hil-2 could not be checked: connection refused
 
-                No changes planned. shop could be looked at only in part: hil-2 could not be looked at: connection refused.
+                No changes planned. shop could be checked only in part: hil-2 could not be checked: connection refused.
 
                 """)
     }

@@ -6,7 +6,7 @@ struct PromiseTests {
     private static let promises = [
         Promise("one member leads, and all name it", .holds, "postgres-1, named by 3"),
         Promise("disks have room", .broken, "1 GiB free on <db-1>", remedy: "matriarch plan"),
-        Promise("rest works", .unknown, "db-2 could not be looked at"),
+        Promise("rest works", .unknown, "db-2 could not be checked"),
     ]
 
     @Test("a person sees what was measured, and what to do where it does not hold")
@@ -16,7 +16,7 @@ struct PromiseTests {
                   ok  one member leads, and all name it  postgres-1, named by 3
                   no  disks have room                    1 GiB free on <db-1>
                       matriarch plan
-                  ?   rest works                         db-2 could not be looked at
+                  ?   rest works                         db-2 could not be checked
 
                 """)
     }
@@ -28,6 +28,6 @@ struct PromiseTests {
         #expect(
             text.contains(
                 "<failure message=\"1 GiB free on &lt;db-1&gt;; matriarch plan\"/></testcase>"))
-        #expect(text.contains("<error message=\"db-2 could not be looked at\"/>"))
+        #expect(text.contains("<error message=\"db-2 could not be checked\"/>"))
     }
 }

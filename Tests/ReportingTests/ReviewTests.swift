@@ -36,7 +36,9 @@ struct ReviewTests {
     func hazards() {
         var plan = Scenario.rolling
         plan.steps[3].hazards = [.singleCopy]
-        for text in formats(plan) { #expect(text.contains("only one copy of the data is left")) }
+        for text in formats(plan) {
+            #expect(text.contains("only one member with the data is left"))
+        }
         plan.blockers = [Blocker(object: "node-1", seen: "a", expected: "b", remedy: "c")]
         for text in formats(plan) { #expect(!text.contains("--accept")) }
     }

@@ -50,7 +50,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations: &NobodyCouldTakeOver
-          summary: 'Nobody could take over from {{ $labels.object }}'
+          summary: 'If {{ $labels.object }} fails now, no replica can take over'
           description: 'If it fails now, nobody can write.'
       - alert: NobodyCouldTakeOver
         expr: max_over_time(matriarch_concern{kind="successor"}[4m]) == 2 and matriarch_concern{kind="successor"} > 0
@@ -161,7 +161,7 @@ groups:
         labels: { severity: warning }
         annotations: &ArchiveBehind
           summary: 'The WAL archive of {{ $labels.cluster }} fails, or is behind'
-          description: 'What is written now can not be restored, and the log fills the disk.'
+          description: 'What is written now can not be restored, and the WAL fills the disk.'
       - alert: ArchiveBehind
         expr: max_over_time(matriarch_concern{kind="archive"}[4m]) == 2 and matriarch_concern{kind="archive"} > 0
         for: 5m
@@ -179,7 +179,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations: &SlotKeepsLog
-          summary: 'A replication slot of {{ $labels.object }} keeps old log'
+          summary: 'A replication slot of {{ $labels.object }} keeps old WAL'
           description: 'It fills the disk until its reader comes back, or the slot is dropped.'
       - alert: SlotKeepsLog
         expr: max_over_time(matriarch_concern{kind="slot"}[4m]) == 2 and matriarch_concern{kind="slot"} > 0
@@ -274,7 +274,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.object }} of {{ $labels.cluster }} could not be looked at'
+          summary: '{{ $labels.object }} of {{ $labels.cluster }} could not be checked'
           description: 'What is wrong there is not known.'
       # By time left. An hour tells a trend from a burst.
       - alert: DiskFullSoon

@@ -42,7 +42,7 @@ package struct ClusterVerdict: Sendable {
                 }
             case .absent: "is not there yet"
             case .unknown:
-                isBlind ? "could not be looked at from here" : "could be looked at only in part"
+                isBlind ? "could not be checked from here" : "could be checked only in part"
             case .degraded: level == .warning ? "works, and a part is on its way" : "is degraded"
             case .down: "is down"
             }

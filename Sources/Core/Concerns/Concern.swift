@@ -92,8 +92,8 @@ package struct Concern: Hashable, Sendable {
     /// - Parameter reason: why it could not be looked at; `nil`: nobody did.
     init(unseen object: Object, _ reason: String?) {
         self.init(
-            .unseen, .warning, object, "\(object) could not be looked at: ",
-            quote: reason ?? "it was not looked at")
+            .unseen, .warning, object, "\(object) could not be checked: ",
+            quote: reason ?? "it was not checked")
     }
 
     /// The whole of it, as a clause.

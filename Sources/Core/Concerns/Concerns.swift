@@ -95,7 +95,7 @@ package final class Concerns: Stage {
         tell(
             .version, .warning, of: cluster,
             "PostgreSQL gets no security fixes: it is \(age.words)",
-            remedy: "move the data to a newer major version: docs/upgrades.md says how")
+            remedy: "move the data to a newer major version: docs/changes.md says how")
     }
 
     // MARK: - Its parts

@@ -47,7 +47,7 @@ extension Concerns {
                 : "nobody reads from the replication slot \(slot.name) of \(name)"
             tell(
                 .slot, Self.level(left), of: .member(name.service),
-                "\(text), so the server keeps \(slot.held.rounded) of log for it"
+                "\(text), so the server keeps \(slot.held.rounded) of WAL for it"
                     + Self.words(left),
                 remedy: remedy(for: slot, of: name))
         }
@@ -56,7 +56,7 @@ extension Concerns {
         {
             tell(
                 .disk, Self.level(left), of: .member(name.service),
-                "\(name) keeps its log until the archive takes it" + Self.words(left),
+                "\(name) keeps its WAL until the archive takes it" + Self.words(left),
                 remedy: "repair the archive, or make room where \(name) is")
         }
     }
@@ -77,7 +77,7 @@ extension Concerns {
         let key = PermanentSlots.key(in: configuration)
         if let reader, situation.inMaintenance[reader.node] != nil {
             let end =
-                "\(reader.name) needs that log after its maintenance. When the work there is done:"
+                "\(reader.name) needs that WAL after its maintenance. When the work there is done:"
                 + " \(Maintenance.end(on: reader.node))"
             return MaintenanceSlots.names(in: configuration).contains(slot.name)
                 ? end
@@ -92,7 +92,7 @@ extension Concerns {
                 + " \"SELECT pg_drop_replication_slot('\(slot.name)')\""
         }
         if let reader {
-            return "see what holds up \(reader.name), which needs that log: matriarch logs"
+            return "see what holds up \(reader.name), which needs that WAL: matriarch logs"
                 + " \(reader.name) --errors"
         }
         if slot.isRead { return "see what holds up the program that reads from \(slot.name)" }

@@ -61,7 +61,7 @@ package enum Refusal: Error, Sendable {
         case .lockLost(let node): ["\(cluster): \(node.lockLost); nothing was changed"]
         case .unseen(let objects, let isReviewed):
             [
-                "\(cluster): not everything could be looked at: \(objects.joined(separator: ", "))"
+                "\(cluster): not everything could be checked: \(objects.joined(separator: ", "))"
                     + (isReviewed
                         ? ". So it is not known whether the reviewed plan still holds. Nothing was"
                             + " changed; run this again when they answer" : "")

@@ -39,7 +39,7 @@ extension Look {
         guard unseen.isEmpty else {
             throw UnknownName(
                 text: "\(word) was not found, and \(unseen.map(\.rawValue).joined(separator: ", "))"
-                    + " could not be looked at")
+                    + " could not be checked")
         }
         if parts.count == 2, let elsewhere = try? places(called: parts[0]) {
             let places = elsewhere.map { "\($0.service)@\($0.node)" }.joined(separator: ", ")
@@ -125,7 +125,7 @@ extension Look {
             text: unseen.isEmpty
                 ? "it does not have exactly one leader; see matriarch status"
                 : "no member that answers leads, and"
-                    + " \(unseen.map(\.rawValue).joined(separator: ", ")) could not be looked at")
+                    + " \(unseen.map(\.rawValue).joined(separator: ", ")) could not be checked")
     }
 
     /// Who may take over, by the planner's own rules.

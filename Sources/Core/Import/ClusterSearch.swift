@@ -73,7 +73,7 @@ package struct ClusterSearch: Equatable, Sendable {
             // Members may share a service's name. Only a look at all servers shows that.
             (known.etcd.members, known.postgres.members) = ([], [])
         }
-        throw ImportProblem("the servers show something else each time; try again when they rest")
+        throw ImportProblem("the cluster is changing right now. Try again in a few minutes")
     }
 
     /// Only Patroni and etcd know all of their members: without a word from them, servers would be missing.
@@ -87,7 +87,7 @@ package struct ClusterSearch: Equatable, Sendable {
             throw ImportProblem(
                 "\(name) does not answer, so nobody knows all members: "
                     + (reasons.isEmpty ? "it was not found" : reasons)
-                    + ". Import the cluster when it is well")
+                    + ". Repair the cluster first, then import it")
         }
     }
 

@@ -5,7 +5,7 @@ package struct ImportProblem: Error, Equatable, Sendable {
 
     static func unseen(_ node: Node, _ reason: String) -> Self {
         Self(
-            "\(node.address) could not be looked at: \(reason). If ssh reaches it at another address,"
+            "\(node.address) could not be checked: \(reason). If ssh reaches it at another address,"
                 + " name that: --node USER@ADDRESS")
     }
 

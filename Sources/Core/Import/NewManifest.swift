@@ -5,7 +5,7 @@ package struct NewManifest: Sendable {
     package var notes: [String] = []
     package var lacksDocker = false
 
-    /// Those of README, and of docs/pooler.md.
+    /// Those of README, and of docs/applications.md.
     static let images = (
         etcd: "quay.io/coreos/etcd:v3.5.33", postgres: "ghcr.io/zalando/spilo-17:4.0-p3",
         haproxy: "haproxy:3.0", pooler: "edoburu/pgbouncer:v1.26.1-p0"
@@ -71,8 +71,8 @@ private struct NewDraft {
             switch sight.observed.nodes[node.name] {
             case .known(let seen): look(at: node, seen)
             case .unreachable(let reason):
-                problems.append("\(node.address) could not be looked at: \(reason)")
-            case nil: problems.append("\(node.address) was not looked at")
+                problems.append("\(node.address) could not be checked: \(reason)")
+            case nil: problems.append("\(node.address) was not checked")
             }
         }
         findAddresses()
@@ -171,7 +171,8 @@ private struct NewDraft {
             ports([("write", 6432), ("read", 6433)]),
         ]
         let block = ManifestTree(fields: [.init("pooler", fields.compactMap(\.self))]).text
-        return "\n# With PgBouncer, no transaction fails in a switchover. See docs/pooler.md.\n"
+        return
+            "\n# With PgBouncer, no transaction fails in a switchover. See docs/applications.md.\n"
             + block.split(separator: "\n").map { "# \($0)\n" }.joined()
     }
 

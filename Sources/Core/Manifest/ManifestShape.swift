@@ -130,7 +130,8 @@ enum ManifestShape {
 
     static let rollout = ObjectShape(keys: [
         Key(
-            "maxLag", .quantity, default: Rollout().maxLag, "How far behind a healthy copy may be."),
+            "maxLag", .quantity, default: Rollout().maxLag,
+            "How far behind a healthy replica may be."),
         Key(
             "stepTimeout", .duration, default: Rollout().stepTimeout.text,
             "How long to wait for one step."),

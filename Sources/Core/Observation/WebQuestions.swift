@@ -110,7 +110,7 @@ struct WebQuestions {
             guard nodes[member.node]?.value == nil else { continue }
             etcd[member.name] =
                 observer.desired.isSingleNode
-                ? .silent(nodes[member.node]?.reason ?? "\(member.node) was not looked at")
+                ? .silent(nodes[member.node]?.reason ?? "\(member.node) was not checked")
                 : .ask(observer.place(member.node, member.clientPort, among: nodes))
         }
         for endpoint in observer.desired.askedEtcd {

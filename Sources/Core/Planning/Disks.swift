@@ -108,7 +108,7 @@ extension Draft {
         let postgres = situation.topology.members.map { ($0.name.service, $0.node) }
         let etcd = situation.desired.etcd.members.map { ($0.name.service, $0.node) }
         tellOfOtherDisks(situation.desired.postgres.dataPath, "postgres.dataPath", "data", postgres)
-        tellOfOtherDisks(situation.desired.postgres.walPath, "postgres.walPath", "log", postgres) {
+        tellOfOtherDisks(situation.desired.postgres.walPath, "postgres.walPath", "WAL", postgres) {
             FixedAtCreation.logVolume($0)
         }
         tellOfOtherDisks(situation.desired.etcd.dataPath, "etcd.dataPath", "data", etcd)
@@ -130,6 +130,6 @@ extension Draft {
         advise(
             "\(names) \(elsewhere.count == 1 ? "keeps its" : "keep their") \(what) where it is:"
                 + " \(key) is for new members only"
-                + (mayMove ? ". To move \(first), see docs/disks.md" : ""))
+                + (mayMove ? ". To move \(first), see docs/changes.md" : ""))
     }
 }

@@ -132,11 +132,11 @@ extension ObservedNode {
 }
 
 extension Topology {
-    /// `data in /srv/postgres, log in /srv/wal`; `nil`: where docker keeps its data.
+    /// `data in /srv/postgres, WAL in /srv/wal`; `nil`: where docker keeps its data.
     func disks(of service: ServiceName) -> String? {
         let places = (kept[service]?.folders ?? [:]).sorted { $0.key < $1.key }.map {
             volume, folder in
-            "\(volume == FixedAtCreation.logVolume(service) ? "log" : "data") in \(folder.parentFolder)"
+            "\(volume == FixedAtCreation.logVolume(service) ? "WAL" : "data") in \(folder.parentFolder)"
         }
         return places.isEmpty ? nil : places.joined(separator: ", ")
     }

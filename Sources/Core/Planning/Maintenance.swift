@@ -37,7 +37,7 @@ struct BeginMaintenance: Action.Task {
 
     func effects(_ facts: Facts) throws -> [Effect] {
         guard let shown = facts.observed.nodes[node]?.value else {
-            throw MissingFact("\(node) could not be looked at")
+            throw MissingFact("\(node) could not be checked")
         }
         let stopped = shown.containers.filter {
             facts.blueprint.spec(ContainerAddress($0.service, on: node)) != nil

@@ -104,7 +104,7 @@ private struct PlacementSolver {
                 block(
                     name.rawValue,
                     seen: "\(nodes[0]) has a container of it, and others list it on \(unseen),"
-                        + " which could not be looked at",
+                        + " which could not be checked",
                     expected: "one server for each member",
                     remedy: "Make \(unseen) reachable, then try again.")
             }
@@ -172,7 +172,7 @@ private struct PlacementSolver {
                     member.name.rawValue,
                     seen: "only \(member.node) knows of it, and "
                         + unknownNodes.map(\.rawValue).joined(separator: ", ")
-                        + " could not be looked at",
+                        + " could not be checked",
                     expected: "that another server lists it too, because \(member.node) is not"
                         + " in postgres.nodes",
                     remedy: "Make the node reachable, then try again.")
@@ -239,7 +239,7 @@ private struct PlacementSolver {
                 block(
                     desired.name.rawValue,
                     seen: "\(unknownNodes.map(\.rawValue).joined(separator: ", "))"
-                        + " could not be looked at",
+                        + " could not be checked",
                     expected: "\(desired.postgres.memberCount) members",
                     remedy: "Members may run there. Make the node reachable, then try again.")
                 return

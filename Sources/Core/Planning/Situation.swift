@@ -61,7 +61,7 @@ package final class Situation {
         var repeated: Set<ContainerAddress> = []
         for (address, spec) in blueprint.containers {
             switch observed.nodes[address.node] {
-            case nil: containers[address] = .unknown("was not looked at")
+            case nil: containers[address] = .unknown("was not checked")
             case .unreachable(let reason): containers[address] = .unknown(reason)
             case .known(let node):
                 guard let container = node.container(address.service) else {
@@ -154,7 +154,7 @@ package final class Situation {
             nodes.isEmpty ? nil : nodes.map(\.rawValue).joined(separator: ", ") + state
         }
         return [
-            list(unknownNodes.filter { inMaintenance[$0] == nil }, " could not be looked at"),
+            list(unknownNodes.filter { inMaintenance[$0] == nil }, " could not be checked"),
             list(
                 leftAlone,
                 leftAlone.count == 1 ? " is in maintenance" : " are in maintenance"),
@@ -201,8 +201,8 @@ extension Observed {
     func server(_ name: NodeName) -> Reading<ObservedNode> {
         switch nodes[name] {
         case .known(let node): .known(node)
-        case .unreachable(let reason): .unreachable("\(name) could not be looked at: \(reason)")
-        case nil: .unreachable("\(name) was not looked at")
+        case .unreachable(let reason): .unreachable("\(name) could not be checked: \(reason)")
+        case nil: .unreachable("\(name) was not checked")
         }
     }
 }

@@ -56,7 +56,7 @@ package struct ClusterStatus: Sendable {
         var members =
             placed.isEmpty
             ? look.topology.desired.memberNames.map {
-                Member(name: $0, node: "?", remark: "could not be looked at")
+                Member(name: $0, node: "?", remark: "could not be checked")
             } : placed.map { Member($0.name, on: $0.node, look.health) }
         for (name, node) in look.undeclaredMembers {
             var member = Member(name, on: node, look.health)
@@ -86,7 +86,7 @@ package struct ClusterStatus: Sendable {
             .compactMap(\.remedy)
         if let last, last.isRunning {
             let who = last.record.author.who
-            return ["wait until the apply of \(who) has ended, which runs now; then look again"]
+            return ["\(who) applies changes now. When that has ended, run status again"]
                 + urgent.prefix(1)
         }
         if look.unseen.count == look.topology.desired.nodes.count {

@@ -137,7 +137,7 @@ package struct DataCopies: Sendable {
         let shortage = own.shortage(
             for: own.size.map(RestoredCopy.room), andLog: own.logSize.map(RestoredCopy.room))
         return shortage.map {
-            let (what, size) = $0.isOfLog ? ("log", own.logSize) : ("data", own.size)
+            let (what, size) = $0.isOfLog ? ("WAL", own.logSize) : ("data", own.size)
             return "\(kept) has \($0.free.rounded) free, and a copy of its \(what) takes"
                 + " \((size ?? ByteCount(0)).rounded)"
         }
@@ -178,7 +178,7 @@ package struct DataCopies: Sendable {
 
     private static func lastTransaction(of copy: DataCopy) -> String {
         guard copy.isReadToItsEnd else {
-            return copy.lastCommit.map { "after \($0)" } ?? "unknown: its log is too long"
+            return copy.lastCommit.map { "after \($0)" } ?? "unknown: its WAL is too long"
         }
         return copy.lastCommit ?? "before the last checkpoint"
     }
@@ -196,7 +196,7 @@ package struct DataCopies: Sendable {
                 ? "may have transactions that \(others)" : "nothing that \(others)"
         }
         guard case .known(let rest?) = reading, rest.isReadToItsEnd else {
-            return "may have transactions that \(others): its log no longer reaches back far enough"
+            return "may have transactions that \(others): its WAL no longer reaches back far enough"
         }
         guard let first = rest.firstCommit else {
             return mayHaveMore(name) && name != kept

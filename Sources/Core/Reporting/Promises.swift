@@ -93,7 +93,7 @@ extension Look {
                 "disks have room", [.disk],
                 least.map { .known($0) } ?? .unreachable("no server said")
             ),
-            ("no log waits for the WAL archive", [.archive], inside("none does")),
+            ("no WAL waits for the archive", [.archive], inside("none does")),
             ("etcd has room", [.etcdSpace], .known("no member is near its limit")),
             ("the servers' clocks agree", [.clock], .known("within half a minute")),
             ("the lead rests", [.lead], .known("it moves seldom")),
@@ -103,7 +103,7 @@ extension Look {
             ("clients get connections", [.connections], inside("enough are left")),
             ("transaction numbers are left", [.wraparound], inside("enough for long")),
             ("no old transaction is open", [.transaction, .prepared], inside("none is")),
-            ("no slot keeps old log", [.slot], inside("none does")),
+            ("no slot keeps old WAL", [.slot], inside("none does")),
         ]
         return rows.map { promise($0, without: $1, $2) }
     }
@@ -115,7 +115,7 @@ extension Look {
         guard health.leaders.isEmpty, let first = unseen.first else {
             return health.unsettled ?? "nobody leads"
         }
-        return "no member that answers leads, and \(first) could not be looked at"
+        return "no member that answers leads, and \(first) could not be checked"
     }
 
     private var oneLeader: Promise {
@@ -187,9 +187,9 @@ extension Look {
     }
 
     private func declared() -> Promise {
-        let name = "all is as declared, secrets aside"
+        let name = "everything matches the manifest (secrets are not compared)"
         if let first = unseen.first {
-            return Promise(name, .unknown, "\(first) could not be looked at")
+            return Promise(name, .unknown, "\(first) could not be checked")
         }
         let count = plan.steps.count + plan.blockers.count + plan.withoutEffect.count
         return Promise(

@@ -128,10 +128,10 @@ extension ClusterStatus {
         ) {
             $0.crashed
         },
-        inside("slot_held_bytes", "Log that is kept for a replication slot.") {
+        inside("slot_held_bytes", "WAL that is kept for a replication slot.") {
             max($0.idleSlot?.held.bytes ?? 0, $0.slowReader?.held.bytes ?? 0)
         },
-        inside("archive_waits_seconds", "How long a file of the log has waited for the archive.") {
+        inside("archive_waits_seconds", "How long a WAL file has waited for the archive.") {
             $0.archives == true ? $0.archiveWaits ?? 0 : nil
         },
         inside("certificate_end_seconds", "When a member's certificate ends, since 1970.") {
@@ -165,7 +165,7 @@ extension ClusterStatus {
         Family("backup_age_seconds", "Since the newest backup was made.") {
             one($0.backups?.copyAge)
         },
-        Family("backup_log_waits_seconds", "How much log is not in the store.") {
+        Family("backup_log_waits_seconds", "How much WAL is not in the store.") {
             one($0.backups?.logWaits)
         },
         Family("backup_proof_age_seconds", "Since a backup was last restored.") {

@@ -27,7 +27,7 @@ package struct WatchSight: Sendable {
 
     init(_ cluster: ClusterName) {
         self.cluster = cluster
-        headline = "\(cluster) has not been looked at yet."
+        headline = "\(cluster) has not been checked yet."
     }
 
     mutating func show(_ look: Look, _ ruling: Ruling, other: String?, at now: Int64) {
@@ -50,7 +50,7 @@ package struct WatchSight: Sendable {
         self = WatchSight(cluster)
         (self.history, self.applies, lookedAt) = (history, applies, now)
         (headline, sentence, level, concerns) = (
-            "\(cluster) could not be looked at.", reason, .warning, ["no look"]
+            "\(cluster) could not be checked.", reason, .warning, ["no look"]
         )
     }
 

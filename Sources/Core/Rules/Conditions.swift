@@ -118,7 +118,7 @@ extension Rules {
     }
 
     private func etcdMemberHealthy(_ name: EtcdName, isLearner: Bool) -> Verdict {
-        guard let reading = observed.etcd[name] else { return .wait("\(name) was not looked at") }
+        guard let reading = observed.etcd[name] else { return .wait("\(name) was not checked") }
         switch reading {
         case .unreachable(let reason): return .wait("\(name) does not answer: \(reason)")
         case .known(let own):
@@ -210,7 +210,7 @@ extension Rules {
         }
         let title = "\(type(of: component).title) on \(address.node)"
         switch observed.components[address.service]?[address.node] {
-        case nil: return .wait("\(title) was not looked at")
+        case nil: return .wait("\(title) was not checked")
         case .unreachable(let reason): return .wait("\(title) does not answer: \(reason)")
         case .known(let answer):
             let complaint =

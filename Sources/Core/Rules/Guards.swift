@@ -41,7 +41,7 @@ extension Rules {
         case .healthyCopy(let besides):
             // S6: the leader, or a replica that streams.
             health.members.values.contains { $0.name != besides && $0.isHealthy }
-                ? .holds : .wait("no other healthy copy of the data is known")
+                ? .holds : .wait("no other healthy member is known")
         case .canCopyLeader(let member): canCopyLeader(member)
         }
     }
@@ -169,7 +169,7 @@ extension Rules {
 
     private var nothingBootstrapped: Verdict {
         if let (name, reading) = observed.nodes.first(where: { $0.value.value == nil }) {
-            return .refused("\(name) could not be looked at: \(reading.reason ?? "no answer")")
+            return .refused("\(name) could not be checked: \(reading.reason ?? "no answer")")
         }
         if let leader = health.leaders.first { return .refused("\(leader) leads already") }
         if let member = health.listed.sorted().first {

@@ -17,11 +17,9 @@ struct ApplyCommand: AsyncParsableCommand {
               matriarch apply cluster.yaml --plan plan.json --yes   as reviewed
               matriarch apply cluster.yaml --accept data-loss       a named hazard
 
-            Steps that lose data (data-loss), stop the database (outage), take over what was \
-            made by hand (adopt) or end with one copy of the data (single-copy) are refused \
-            unless --accept names them. The last healthy copy is never deleted. Ports that are \
-            open to others are closed only with --accept close-ports. A change that had no effect \
-            the last time is repeated only with --accept repeat.
+            A step with a hazard needs --accept with the hazard's name:
+
+            \(Hazard.allCases.map { "  \($0.rawValue): \($0.meaning)" }.joined(separator: "\n"))
 
             Two applies never work on one cluster at once. If somebody else has the lock, apply \
             says who, since when and why. If that apply hangs, see matriarch unlock --help.

@@ -25,7 +25,7 @@ struct AuthorityCommand: AsyncParsableCommand {
         let entry = try manifest.onlyCluster()
         let desired = entry.desired
         guard desired.tls != nil else {
-            throw Failure("\(desired.name) has no tls in its manifest: see docs/tls.md")
+            throw Failure("\(desired.name) has no tls in its manifest: see docs/network.md")
         }
         let secrets = declared ? try await entry.secrets() : nil
         let look = try await ReadingSession.using(desired) {
@@ -42,7 +42,7 @@ struct AuthorityCommand: AsyncParsableCommand {
                 manifest.typed(
                     look.unseen.isEmpty
                         ? "no server has it yet. First run matriarch apply, or add --declared"
-                        : "no server that could be looked at has it: see matriarch status"))
+                        : "no server that could be checked has it: see matriarch status"))
         }
         Console.write(text)
     }

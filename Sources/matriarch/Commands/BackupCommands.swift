@@ -21,7 +21,7 @@ struct BackupCommand: AsyncParsableCommand {
             commandName: "now",
             abstract: "Make a backup, besides those of the schedule.",
             discussion: """
-                The leader, or with `madeBy` a replica, sends a whole copy. Clients go on working. Then backups that \
+                The leader, or with `madeBy` a replica, sends a whole backup. Clients go on working. Then backups that \
                 are older than `keep` asks for are deleted.
 
                   matriarch backup now cluster.yaml

@@ -137,7 +137,7 @@ struct NewManifestOptions: ParsableArguments {
         for login in logins {
             guard let node = Node(login: login, sudo: sudo) else {
                 throw Failure(
-                    "\(login.safeForTerminal) is no server; expected USER@ADDRESS, as for ssh",
+                    "\(login.safeForTerminal) is not a server's address. Write USER@ADDRESS, as for ssh",
                     ending: .usage)
             }
             nodes.append(node)

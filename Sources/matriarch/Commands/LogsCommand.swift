@@ -38,8 +38,7 @@ struct LogsCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Only lines with this text, in upper or lower"
-                + " case.", valueName: "text"))
+            "Only lines with this text. Upper and lower case are the same.", valueName: "text"))
     var grep: String?
 
     @Flag(help: "Only lines that report a failure.")
@@ -58,7 +57,7 @@ struct LogsCommand: AsyncParsableCommand {
         let sources = try look.logs(of: what, since: begin)
         Console.complain(
             look.unseen.map {
-                "\($0): \(look.observed.nodes[$0]?.reason ?? "it was not looked at"); its logs are missing"
+                "\($0): \(look.observed.nodes[$0]?.reason ?? "it was not checked"); its logs are missing"
                     + " here"
             })
         guard !sources.isEmpty else { throw Failure("\(desired.name): there is no log to show") }

@@ -14,7 +14,7 @@ struct ObserveCommand: AsyncParsableCommand {
               matriarch observe cluster.yaml -o seen.json
               matriarch plan cluster.yaml --observed seen.json
 
-            Ends with 1 when a server could not be looked at, after saving what the others show.
+            Ends with 1 when a server could not be checked, after saving what the others show.
             """)
 
     @OptionGroup var manifest: ManifestOptions
@@ -32,11 +32,11 @@ struct ObserveCommand: AsyncParsableCommand {
             await $0.planning(desired, nil, options: PlanOptions()).see([.activity])
         }
         let unseen = observed.nodes.sorted { $0.key < $1.key }.compactMap { node, reading in
-            reading.reason.map { "\(node) could not be looked at: \($0)".safeForTerminal }
+            reading.reason.map { "\(node) could not be checked: \($0)".safeForTerminal }
         }
         // A good file is not given away for one that has nothing.
         guard unseen.count < observed.nodes.count else {
-            throw Failure(unseen + ["nothing was saved, as no server could be looked at"])
+            throw Failure(unseen + ["nothing was saved, as no server could be checked"])
         }
         try LocalFile.write(
             try SavedObservationFile.text(of: observed, cluster: desired.name), to: output)

@@ -62,7 +62,7 @@ struct RebuildCommand: AsyncParsableCommand {
         commandName: "rebuild", abstract: "Replace a replica's data by a new copy of the leader's.",
         discussion: """
             For a replica that does not work again by itself or after `restart`. Its own data is \
-            deleted. If that data may hold rows that no other copy has, the plan says so and needs \
+            deleted. If that data may hold rows that no other member has, the plan says so and needs \
             --accept data-loss.
 
               matriarch rebuild cluster.yaml postgres-3

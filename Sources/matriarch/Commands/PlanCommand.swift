@@ -45,7 +45,7 @@ struct PlanCommand: AsyncParsableCommand {
             The manifest's ssh.identity, knownHosts and fingerprint are ignored. So your own \
             known_hosts has to list the servers, and your own keys or agent log in.
 
-            Ends with 0, and with 1 when something could not be looked at, is down, or has to \
+            Ends with 0, and with 1 when something could not be checked, is down, or has to \
             wait. With --detailed-exitcode it ends with 2 whenever it has steps.
             """)
 
@@ -103,8 +103,7 @@ struct PlanCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Make the plan that apply makes with this --accept. close-ports, data-loss and repeat"
-                + " change the plan.",
+            "Make the plan that apply makes with this --accept. Some hazards add steps.",
             valueName: "hazards"),
         completion: .list(AcceptedHazards.allValueStrings))
     var accept: [AcceptedHazards] = []

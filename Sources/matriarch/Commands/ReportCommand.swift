@@ -72,7 +72,7 @@ struct ReportCommand: AsyncParsableCommand {
             observation: try SavedObservationFile.text(
                 of: look.observed, cluster: desired.name, isForOthers: true))
         var complaints = look.observed.nodes.sorted { $0.key < $1.key }.compactMap {
-            node, reading in reading.reason.map { "\(node) could not be looked at: \($0)" }
+            node, reading in reading.reason.map { "\(node) could not be checked: \($0)" }
         }
         let sources = try look.logs(since: Moment.before(since.duration))
         let answers = await session.nodes.ask(sources.keys) {

@@ -186,7 +186,7 @@ extension RestoreCommand {
         }
         if let (name, reason) = answers.compactMapValues(\.reason).min(by: { $0.key < $1.key }) {
             throw Failure(
-                "\(desired.name): whether \(name) has tablespaces could not be looked at: \(reason)",
+                "\(desired.name): whether \(name) has tablespaces could not be checked: \(reason)",
                 ending: .refused)
         }
         guard !answers.values.contains(where: { $0.value == true }) else {

@@ -102,7 +102,7 @@ struct RestoreCommand: AsyncParsableCommand {
         }
         if let to, to != "latest", Moments.seconds(of: to) == nil {
             throw ValidationError(
-                "\(to) is no moment with its zone, such as 2026-12-22T14:03:00+01:00")
+                "\(to) is not a time with a time zone. Write it as 2026-12-22T14:03:00+01:00")
         }
         guard from.map(RestoredCopy.canBeFrom) ?? true else {
             throw ValidationError("--from takes a number, as `matriarch backup list` shows it")
@@ -159,7 +159,7 @@ struct RestoreCommand: AsyncParsableCommand {
             })
         if let damaged = source.damaged {
             Console.complain([
-                "the backup of \(damaged) is damaged, so an older one is taken; the log leads on from it"
+                "the backup of \(damaged) is damaged, so an older one is taken; the WAL leads on from it"
             ])
         }
         return source

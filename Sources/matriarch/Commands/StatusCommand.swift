@@ -13,7 +13,7 @@ struct StatusCommand: AsyncParsableCommand {
               matriarch status clusters/                         one line for each cluster
               matriarch status cluster.yaml --format prometheus  for a textfile
 
-            Ends with 1 when something is down, could not be looked at, or needs somebody now. \
+            Ends with 1 when something is down, could not be checked, or needs somebody now. \
             Else it ends with 0, also when something needs attention soon. For Prometheus the \
             metrics say so, and it always ends with 0.
             """)

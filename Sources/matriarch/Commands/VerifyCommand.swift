@@ -16,7 +16,7 @@ struct VerifyCommand: AsyncParsableCommand {
               matriarch verify cluster.yaml --write            also write a test row
               matriarch verify clusters/ --format junit > verify.xml
 
-            Ends with 1 when something does not hold, or could not be looked at.
+            Ends with 1 when something does not hold, or could not be checked.
             """)
 
     enum Format: String, ExpressibleByArgument, CaseIterable { case text, json, junit }

@@ -32,7 +32,7 @@ package enum LockState: Equatable, Sendable {
         case .working(let commands):
             "is not free yet: commands of an earlier apply still run there"
                 + (commands.isEmpty ? "" : " (\(commands.joined(separator: "; ")))")
-        case .unreachable(let reason): "could not be looked at: \(reason)"
+        case .unreachable(let reason): "could not be checked: \(reason)"
         }
     }
 

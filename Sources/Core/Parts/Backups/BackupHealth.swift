@@ -15,13 +15,13 @@ struct BackupHealth: Sendable {
     /// What is written now would be lost with the servers.
     var archiveTrouble: String? {
         if let obstacle = state.archiveObstacle {
-            return "the log does not go to the store, as \(obstacle)"
+            return "the WAL does not go to the store, as \(obstacle)"
         }
         // A file is sent when it is full or this old, and that takes a while.
         guard let since = state.waitingSince, now - since > backups.maxLoss.wholeSeconds + 60 else {
             return nil
         }
-        return "the log of the last \(age(since)) has not reached the store"
+        return "the WAL of the last \(age(since)) has not reached the store"
             + (state.archiveProblem ?? state.storeProblem).orNothing
     }
 
@@ -45,7 +45,7 @@ struct BackupHealth: Sendable {
             return "there is no backup of this data" + state.copyProblem.orNothing
         }
         if let gap = state.gap {
-            return "the store lacks a part of the log since \(Moments.text(of: gap)), which only a"
+            return "the store lacks a part of the WAL since \(Moments.text(of: gap)), which only a"
                 + " new backup mends"
         }
         guard now - newest.ended > backups.longestGap + 3 * 3600 else {
@@ -184,7 +184,7 @@ extension Backups {
 
     package func promises(_ look: Look) -> [Promise] {
         let names = [
-            "the log reaches the store within \(maxLoss.text)", "there is a fresh backup",
+            "the WAL reaches the store within \(maxLoss.text)", "there is a fresh backup",
             "a backup was restored, and was good",
         ]
         guard let health = BackupHealth(look.topology.desired, look.observed) else {

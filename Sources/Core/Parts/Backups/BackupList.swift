@@ -77,7 +77,7 @@ extension Backups {
 
     /// Waits until what is committed is in the store.
     package static func flush(in look: Look) throws -> (NodeName, Command) {
-        try tell(look, "send the log to the store", "flush", limit: .seconds(330))
+        try tell(look, "send the WAL to the store", "flush", limit: .seconds(330))
     }
 
     private static func tell(
@@ -139,7 +139,7 @@ extension BackupState.Place {
             )
         } else if isCurrent, start != nil {
             lines.append(
-                "  until more of the log is in the store, one can go to the latest state only")
+                "  until more WAL is in the store, one can go to the latest state only")
         }
         lines += copies.map { copy in
             let took = copy.began.map { ", in \(Duration.seconds(copy.ended - $0).elapsedText)" }

@@ -61,9 +61,9 @@ package struct BackupState: Sendable {
     package var waitingSince: Int64?
     /// What the last attempt to send one met, where it failed.
     package var archiveProblem: String?
-    /// The setting that keeps the log away from the store.
+    /// The setting that keeps the WAL away from the store.
     package var archiveObstacle: String?
-    /// Nobody can go beyond this moment by older copies: the store lacks a part of the log.
+    /// Nobody can go beyond this moment by older copies: the store lacks a part of the WAL.
     package var gap: Int64?
     /// When the copy was begun that is being made.
     package var copyBegan: Int64?

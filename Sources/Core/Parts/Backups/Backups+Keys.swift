@@ -30,10 +30,10 @@ extension Backups {
     ])
 
     package static let keys = [
-        Key("store", .object(place), isRequired: true, "Where the copies are kept."),
+        Key("store", .object(place), isRequired: true, "Where the backups are kept."),
         Key(
             "moreStores", .list(of: .object(place), atLeast: 0),
-            "Other places that get the same. Each has to take the log."),
+            "Other places that get the same. Each has to take the WAL."),
         Key(
             "schedule", .text(.schedule), default: standard.schedule,
             "When a backup is made, as cron writes it; in UTC."),
@@ -54,8 +54,8 @@ extension Backups {
         Key("keep", .text(.days), default: standard.keep.inWords, "How far back one can go."),
         Key(
             "maxLoss", .duration, default: standard.maxLoss.text,
-            "How much may be lost with all servers. The log is sent at least this often."),
-        Key("encryption", secret, "Copies are encrypted with this, and worth nothing without it."),
+            "How much may be lost with all servers. The WAL is sent at least this often."),
+        Key("encryption", secret, "Backups are encrypted with this, and worth nothing without it."),
         Key(
             "verify", .text(.days), default: standard.verify.inWords,
             "How old the last proof by a restore may be."),

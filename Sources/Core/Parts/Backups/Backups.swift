@@ -8,7 +8,7 @@ package struct Backups: DeclaredPart {
     package static let service: ServiceName = "backups"
     package static let title = "Backups"
     package static let summary =
-        "Copies of the database in a store elsewhere, and the way back to any moment."
+        "Backups of the database in a store elsewhere, and the way back to any moment."
     static let settingsPath = "backups/store.env"
     /// The program, in two files.
     private static let programs = [

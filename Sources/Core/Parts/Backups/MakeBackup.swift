@@ -53,7 +53,7 @@ extension Backups {
             because: [
                 situation.observed.backups?.gap == nil
                     ? .missing("there is no backup of this data")
-                    : .broken("the store lacks a part of the log, so older backups lead no further")
+                    : .broken("the store lacks a part of the WAL, so older backups lead no further")
             ],
             after: draft.prepared + draft.etcd + draft.created + draft.lastTakenDown
                 + draft.configured, guards: [.clusterSettled],

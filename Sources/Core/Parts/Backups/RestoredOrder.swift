@@ -28,9 +28,9 @@ package enum RestoredOrder {
         case .known(let databases):
             "this data is from before an image that sorts text otherwise, so queries may miss rows."
                 + " Run REINDEX DATABASE in \(databases.joined(separator: ", ")); see"
-                + " docs/upgrades.md#another-order-of-text"
+                + " docs/changes.md#another-order-of-text"
         case .unreachable(let reason):
-            "whether its indexes on text need a REINDEX could not be looked at: \(reason)"
+            "whether its indexes on text need a REINDEX could not be checked: \(reason)"
         }
     }
 }

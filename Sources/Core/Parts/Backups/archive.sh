@@ -268,7 +268,7 @@ push_file() { # PATH
             is_heard
             [ "$(find "$notes-crash" -mmin -10 2>/dev/null)" ] || : >"$notes-crash"
             [ "$(find "$notes-crash" -newermt '20 seconds ago')" ] ||
-                fail slow "The log is sent once the server runs."
+                fail slow "The WAL is sent once the server runs."
             # Others beside it would take its time.
             export WALG_UPLOAD_CONCURRENCY=1
             walg 10 wal-push "$1" || silent
@@ -422,14 +422,14 @@ recover_file() { # NAME PATH
             substr($1, 1, 8) >= timeline && substr($1, 9) >= number { print $2, $3 }' | sort)
         [ "$later" ] || exit 1
         [ "${later%%
-*}" \> "$(settled)" ] || fail missing "The store has lost $1, a file of the log."
+*}" \> "$(settled)" ] || fail missing "The store has lost $1, a WAL file."
         sleep 2
     done
 }
 
 needs_log() {
     [ "$(sql "select current_setting('archive_mode')")" != off ] ||
-        fail settings "archive_mode is off, and without the log no backup can be restored."
+        fail settings "archive_mode is off, and without the WAL no backup can be restored."
 }
 
 # Waits until the log so far is in the store.
@@ -578,7 +578,7 @@ backup() { # [cron|begin|wait]
     name=${name%%
 *}
     if [ "$is_replica" ]; then
-        on_leader send_log || fail postgres "The leader did not send the log that this backup needs."
+        on_leader send_log || fail postgres "The leader did not send the WAL that this backup needs."
     else
         send_log
     fi

@@ -188,14 +188,14 @@ check() { # TIME|latest [DATA]
     find_size
     while
         say "$files" | grep -q "^$(first_file) " ||
-            fail missing "The store has lost $(first_file), the file of the log that this backup begins with."
+            fail missing "The store has lost $(first_file), the WAL file that this backup begins with."
         before=$(hole "$(first_file)" "$files")
         [ "$before" ]
     do
         end=$(written "${before% *}") || give_up
         [ "$target" = latest ] || [ "$target" \> "$end" ] || break
         case $before in *lost)
-            fail missing "The store lacks a part of the log. This backup leads to $end at most." ;;
+            fail missing "The store lacks a part of the WAL. This backup leads to $end at most." ;;
         esac
         sleep 2
         files=$(log_files) || give_up

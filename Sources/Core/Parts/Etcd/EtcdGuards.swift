@@ -21,7 +21,7 @@ extension Rules {
         if let dispute = etcdDispute(observed) { return .wait(dispute) }
         func complaint(_ name: EtcdName) -> String? {
             switch observed.etcd[name] {
-            case nil: "etcd member \(name) could not be looked at"
+            case nil: "etcd member \(name) could not be checked"
             case .unreachable(let reason): "etcd member \(name) is not healthy: \(reason)"
             case .known(let answer):
                 answer.isHealthy ? nil : "etcd member \(name) \(answer.trouble)"
@@ -109,7 +109,7 @@ extension Rules {
     static func containerDown(_ address: ContainerAddress, _ observed: Observed) -> Verdict {
         guard let node = observed.nodes[address.node]?.value,
             let container = node.container(address.service)
-        else { return .wait("the container of \(address) could not be looked at") }
+        else { return .wait("the container of \(address) could not be checked") }
         if container.state.isDown { return .holds }
         let name = EtcdName(address.service.rawValue)
         if container.state == .running, observed.etcd[name]?.value != nil,

@@ -28,7 +28,7 @@ struct FirewallStage: Stage {
         for name in situation.desired.nodes.map(\.name) where situation.node(name) != nil {
             guard let reason = situation.observed.firewall(on: name)?.reason else { continue }
             draft.block(
-                name, seen: "its firewall could not be looked at: \(reason)",
+                name, seen: "its firewall could not be checked: \(reason)",
                 expected: "that nft lists its tables",
                 remedy: "That needs root or ssh.sudo, and a kernel with nftables.")
         }

@@ -32,7 +32,7 @@ struct SetupStage: Stage {
         if lacks.contains("debian") {
             draft.block(
                 node, seen: "it has no apt", expected: "Debian or Ubuntu",
-                remedy: "Prepare it by hand: docs/servers.md lists what it needs.")
+                remedy: "Prepare it by hand: docs/start.md lists what it needs.")
         } else if lacks.contains("root") {
             draft.block(
                 node, seen: "the login is not root", expected: "root, or sudo",

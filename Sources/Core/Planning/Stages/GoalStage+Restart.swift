@@ -116,7 +116,7 @@ extension GoalStage {
             // One of them may be down already.
             if let other = component.nodes.first(where: situation.unknownNodes.contains) {
                 return draft.block(
-                    address, seen: "\(other) could not be looked at",
+                    address, seen: "\(other) could not be checked",
                     expected: "every \(type(of: component).title) reachable before one of them"
                         + " restarts",
                     remedy: "Make \(other) reachable, then try again.")

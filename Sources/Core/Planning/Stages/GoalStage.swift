@@ -92,7 +92,8 @@ struct GoalStage: Stage {
                 remedy: "Make room there, then try again.")
         }
         rollout.switchover(
-            from: leader, to: member.name, because: [.topology("\(member.name) is to lead")])
+            from: leader, to: member.name, because: [.topology("\(member.name) becomes the leader")]
+        )
         if let preferred = situation.rollout.preferredLeader, preferred != member.name {
             draft.advise(
                 "the manifest prefers \(preferred) to lead: the next apply hands the lead back")

@@ -6,4 +6,4 @@ seen:
 ---
 seen: { backups@node-1: { problem: no space left } }
 plan: |
-  alarm: backups could not be looked at: no space left
+  alarm: backups could not be checked: no space left

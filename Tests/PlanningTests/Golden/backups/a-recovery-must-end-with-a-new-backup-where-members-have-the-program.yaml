@@ -10,7 +10,7 @@ plan: |
   [2] -> #3 stop:postgres-1, outage, hazard outage, nobody may write until one leads
   [3] -> #4 set-aside:postgres-2, it may have rows that postgres-1 lacks
   [4] -> #5 recover:postgres-1, it goes on with its own data, whatever others wrote since
-  [5] -> #6 forget-leaders, postgres-1 is to lead, whoever led before
+  [5] -> #6 forget-leaders, postgres-1 becomes the leader
   [6] -> #7 start:postgres-1, the cluster goes on with its data
   [7] -> #8 check:postgres-1, the others follow it only if it has what it was chosen by
   [8] -> #9 start:postgres-2, it follows postgres-1

@@ -4,10 +4,10 @@ seen:
     archiver:
       { oldestWaiting: "1970-01-01T02:36:40+00:00", lastError: The store refuses the key. }
 plan: |
-  alarm: the log of the last 10 minutes has not reached the store: The store refuses the key
+  alarm: the WAL of the last 10 minutes has not reached the store: The store refuses the key
 concerns: |
   exit 1
-  critical backup backups: the log of the last 10 minutes has not reached the store: The store refuses the key. To do: see whether the store takes files: matriarch backup list
+  critical backup backups: the WAL of the last 10 minutes has not reached the store: The store refuses the key. To do: see whether the store takes files: matriarch backup list
 ---
 # A file of the log is sent when it is this old, and that takes a moment.
 seen: { backups@node-1: { archiver: { oldestWaiting: "1970-01-01T02:45:00+00:00" } } }
@@ -16,11 +16,11 @@ plan: nothing
 from: bases/with-backups
 seen: { backups@node-1: { archives: false, mode: "off" } }
 plan: |
-  alarm: the log does not go to the store, as archive_mode is off
+  alarm: the WAL does not go to the store, as archive_mode is off
 ---
 seen: { backups@node-1: { mode: "on" } }
 plan: |
-  alarm: the log does not go to the store, as the manifest has an archive_command of its own
+  alarm: the WAL does not go to the store, as the manifest has an archive_command of its own
 ---
 from: bases/with-backups
 seen: { backups@node-1: { store: The store cannot be reached. } }

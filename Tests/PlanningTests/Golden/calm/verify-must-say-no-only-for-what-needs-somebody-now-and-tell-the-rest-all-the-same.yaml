@@ -7,7 +7,7 @@ seen:
       archiveWaits: 2400
 only: [old transaction, WAL archive, clients get]
 verify: |
-  holds: no log waits for the WAL archive: the WAL archive of postgres-1 is 40 min behind
+  holds: no WAL waits for the archive: the WAL archive of postgres-1 is 40 min behind
   holds: clients get connections: enough are left
   holds: no old transaction is open: a transaction of etl (nightly) on postgres-1 has been open for 3 h
 ---

@@ -17,7 +17,7 @@ verify: |
 command: switchover
 plan: |
   [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
-  [1] -> #2 switchover:postgres-3, writePause, postgres-3 is to lead
+  [1] -> #2 switchover:postgres-3, writePause, postgres-3 becomes the leader
   note: the manifest prefers postgres-2 to lead: the next apply hands the lead back
   alarm: postgres-2 failed to start
 ---
@@ -30,4 +30,4 @@ verify: |
 seen: { node-3: no route to host }
 only: [successor]
 verify: |
-  unknown: a successor could take over now: nobody knows who could take over from postgres-1, as node-2, node-3 could not be looked at
+  unknown: a successor could take over now: nobody knows who could take over from postgres-1, as node-2, node-3 could not be checked

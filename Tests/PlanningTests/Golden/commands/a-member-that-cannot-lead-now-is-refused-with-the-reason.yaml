@@ -10,5 +10,5 @@ plan: |
 seen: { node-3: no route to host }
 command: switchover --to postgres-3
 plan: |
-  blocked: postgres-3: node-3 could not be looked at; expected every node reachable before a healthy copy is taken down. To do: Make the node reachable or take it out of the manifest, then try again.
-  alarm: node-3 could not be looked at: no route to host
+  blocked: postgres-3: node-3 could not be checked; expected every node reachable before a healthy member is taken down. To do: Make the node reachable or take it out of the manifest, then try again.
+  alarm: node-3 could not be checked: no route to host

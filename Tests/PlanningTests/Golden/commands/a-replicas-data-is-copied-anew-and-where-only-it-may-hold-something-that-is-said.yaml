@@ -13,4 +13,4 @@ plan: |
 seen: { postgres-3: { timeline: 7 } }
 command: rebuild postgres-3
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, its data is on timeline 7, the leader's on 1: it may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, its data is on timeline 7, the leader's on 1: it may hold rows that no other member has

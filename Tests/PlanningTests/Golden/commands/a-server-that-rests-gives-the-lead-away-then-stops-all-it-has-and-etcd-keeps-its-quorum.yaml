@@ -18,7 +18,7 @@ details: |
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
     until leads member=postgres-2
-  keep-log:node-1 (keep the log for postgres-1)
+  keep-log:node-1 (keep the WAL for postgres-1)
     does patroni configure configuration={"slots":{"postgres_1":{"for":"maintenance","type":"physical"}}}
     if cluster_settled
     until configuration_holds configuration={"slots":{"postgres_1":{"for":"maintenance","type":"physical"}}}

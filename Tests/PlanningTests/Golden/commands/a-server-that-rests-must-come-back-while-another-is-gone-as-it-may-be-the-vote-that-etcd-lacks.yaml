@@ -4,14 +4,14 @@ plan: |
   [] -> #1 start:etcd-2@node-2, its container is stopped
   [1] -> #2 start:postgres-2@node-2, its container is stopped
   [1] -> #3 start:haproxy@node-2, its container is stopped
-  alarm: node-3 could not be looked at: no route to host
+  alarm: node-3 could not be checked: no route to host
 ---
 # A container that runs is no copy: the one that nobody sees may have the newest rows.
 seen: { postgres-1: { state: starting } }
 plan: |
-  blocked: crm: node-3 could not be looked at; expected every server reachable before anything starts. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
+  blocked: crm: node-3 could not be checked; expected every server reachable before anything starts. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
   alarm: postgres-1 is starting, and nobody leads
   alarm: postgres-2 does not run: its container is exited
   alarm: etcd-2 does not run: its container is exited
   alarm: haproxy on node-2 is exited
-  alarm: node-3 could not be looked at: no route to host
+  alarm: node-3 could not be checked: no route to host

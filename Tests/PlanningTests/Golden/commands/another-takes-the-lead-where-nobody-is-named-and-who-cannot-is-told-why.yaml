@@ -1,7 +1,7 @@
 command: switchover
 plan: |
   [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
-  [1] -> #2 switchover:postgres-2, writePause, postgres-2 is to lead
+  [1] -> #2 switchover:postgres-2, writePause, postgres-2 becomes the leader
 ---
 seen:
   postgres-1: { role: replica, replicationState: streaming }

@@ -37,4 +37,4 @@ plan: |
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-2
   [1,2,3,4] -> #5 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text depend on the sort order
   [5] -> #6 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it is running but does not stream
-  blocked: postgres-1: node-3 is in maintenance; expected every node reachable before a healthy copy is taken down. To do: First end the maintenance: matriarch maintain … node-3 --done.
+  blocked: postgres-1: node-3 is in maintenance; expected every node reachable before a healthy member is taken down. To do: First end the maintenance: matriarch maintain … node-3 --done.

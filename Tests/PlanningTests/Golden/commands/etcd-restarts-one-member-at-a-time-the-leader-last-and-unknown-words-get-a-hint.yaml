@@ -38,5 +38,5 @@ plan: |
 ---
 seen: { node-3: no route to host }
 plan: |
-  blocked: haproxy on node-1: node-3 could not be looked at; expected every HAProxy reachable before one of them restarts. To do: Make node-3 reachable, then try again.
-  alarm: node-3 could not be looked at: no route to host
+  blocked: haproxy on node-1: node-3 could not be checked; expected every HAProxy reachable before one of them restarts. To do: Make node-3 reachable, then try again.
+  alarm: node-3 could not be checked: no route to host

@@ -2,7 +2,7 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }
 command: switchover --to postgres-2
 plan: |
   [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
-  [1] -> #2 switchover:postgres-2, writePause, postgres-2 is to lead
+  [1] -> #2 switchover:postgres-2, writePause, postgres-2 becomes the leader
 details: |
   checkpoint:postgres-1
     does database checkpoint member=postgres-1

@@ -10,7 +10,7 @@ plan: |
 ---
 only: [keep-log]
 details: |
-  keep-log:node-3 (keep the log for postgres-3)
+  keep-log:node-3 (keep the WAL for postgres-3)
     does patroni configure configuration={"slots":{"postgres_3":{"for":"maintenance","type":"physical"}}}
     if cluster_settled
     until configuration_holds configuration={"slots":{"postgres_3":{"for":"maintenance","type":"physical"}}}
@@ -41,7 +41,7 @@ plan: |
 applied: {}
 seen: { configuration: { slots: { postgres_3: { type: physical, for: maintenance } } } }
 details: |
-  let-go-of-log:postgres-3 (keep no more log for postgres-3 than it needs)
+  let-go-of-log:postgres-3 (keep no more WAL for postgres-3 than it needs)
     does patroni configure configuration={"slots":{"postgres_3":null}}
     if cluster_settled
     until configuration_holds configuration={"slots":{"postgres_3":null}}
@@ -50,7 +50,7 @@ details: |
 seen:
   configuration: { slots: { postgres_3: null, postgres_9: { type: physical, for: maintenance } } }
 details: |
-  let-go-of-log:postgres_9 (keep no more log for postgres_9 than it needs)
+  let-go-of-log:postgres_9 (keep no more WAL for postgres_9 than it needs)
     does patroni configure configuration={"slots":{"postgres_9":null}}
     if cluster_settled
     until configuration_holds configuration={"slots":{"postgres_9":null}}
@@ -58,7 +58,7 @@ details: |
 # A person may have declared it, and then it stays.
 seen: { configuration: { slots: { postgres_9: null, postgres_3: { type: physical } } } }
 plan: |
-  note: the replication slot postgres_3: the manifest does not have it, and every member keeps log for it. To drop it, set postgres.configuration.slots.postgres_3 to null
+  note: the replication slot postgres_3: the manifest does not have it, and every member keeps WAL for it. To drop it, set postgres.configuration.slots.postgres_3 to null
 ---
 command: maintain node-3
 plan: |

@@ -181,7 +181,7 @@ seen:
     postgres: { archiving: { seconds: 7200, file: "000000010000000000000007" }, growth: 25MiB }
 concerns: |
   exit 1
-  critical disk postgres-1: postgres-1 keeps its log until the archive takes it; its disk is full in about 2 h. To do: repair the archive, or make room where postgres-1 is
+  critical disk postgres-1: postgres-1 keeps its WAL until the archive takes it; its disk is full in about 2 h. To do: repair the archive, or make room where postgres-1 is
   critical archive the WAL archive: postgres-1 has archived nothing for 2 h, and 000000010000000000000007 waits. To do: see why: matriarch logs postgres-1 --errors
 ---
 # An archive that fails.
@@ -223,7 +223,7 @@ applied: {}
 seen: { postgres-2 postgres-3: { tags: { nofailover: true } } }
 concerns: |
   exit 1
-  critical successor postgres-1: nobody could take over from postgres-1 now (postgres-2: its tags keep it from leading; postgres-3: its tags keep it from leading). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: its tags keep it from leading; postgres-3: its tags keep it from leading). To do: repair or add a replica: matriarch plan shows how
 ---
 # A replica that does not stream.
 applied: {}
@@ -247,7 +247,7 @@ seen: { postgres-2: { tags: { nofailover: true } } }
 concerns: |
   exit 1
   critical replica postgres-3: postgres-3 has no container
-  critical successor postgres-1: nobody could take over from postgres-1 now (postgres-2: its tags keep it from leading; postgres-3 has no container). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: its tags keep it from leading; postgres-3 has no container). To do: repair or add a replica: matriarch plan shows how
 ---
 # A service whose container was removed.
 applied: {}
@@ -299,7 +299,7 @@ applied: {}
 seen: { configuration: { synchronous_mode: true } }
 concerns: |
   exit 0
-  warning successor postgres-1: nobody could take over from postgres-1 now (postgres-2: it is not the synchronous standby; postgres-3: it is not the synchronous standby)
+  warning successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it is not the synchronous standby; postgres-3: it is not the synchronous standby)
 ---
 # An old transaction beside a dump.
 from: bases/the-leader-says-how-it-is
@@ -339,7 +339,7 @@ seen:
   postgres-1: { postgres: { idleSlot: { name: old, isRead: false, held: 5000MiB, growth: 0 } } }
 concerns: |
   exit 0
-  warning slot postgres-1: nobody reads from the replication slot old of postgres-1, so the server keeps 4.8 GiB of log for it. To do: if nobody needs old any more, in matriarch psql: SELECT pg_drop_replication_slot('old')
+  warning slot postgres-1: nobody reads from the replication slot old of postgres-1, so the server keeps 4.8 GiB of WAL for it. To do: if nobody needs old any more, in matriarch psql: SELECT pg_drop_replication_slot('old')
 ---
 # A reader that catches up.
 from: bases/the-leader-says-how-it-is
@@ -348,7 +348,7 @@ seen:
     postgres: { idleSlot: { name: postgres_2, isRead: true, held: 5000MiB, growth: 1000MiB } }
 concerns: |
   exit 0
-  warning slot postgres-1: the reader of the replication slot postgres_2 does not keep up with postgres-1, so the server keeps 4.8 GiB of log for it. To do: see what holds up postgres-2, which needs that log: matriarch logs postgres-2 --errors
+  warning slot postgres-1: the reader of the replication slot postgres_2 does not keep up with postgres-1, so the server keeps 4.8 GiB of WAL for it. To do: see what holds up postgres-2, which needs that WAL: matriarch logs postgres-2 --errors
 ---
 # A reader far behind, beside a small slot that nobody reads.
 from: bases/the-leader-says-how-it-is
@@ -359,7 +359,7 @@ seen:
       slowReader: { name: postgres_2, isRead: true, held: 5000MiB, growth: 0 }
 concerns: |
   exit 0
-  warning slot postgres-1: the reader of the replication slot postgres_2 does not keep up with postgres-1, so the server keeps 4.8 GiB of log for it. To do: see what holds up postgres-2, which needs that log: matriarch logs postgres-2 --errors
+  warning slot postgres-1: the reader of the replication slot postgres_2 does not keep up with postgres-1, so the server keeps 4.8 GiB of WAL for it. To do: see what holds up postgres-2, which needs that WAL: matriarch logs postgres-2 --errors
 ---
 # A replica that starts.
 applied: {}
@@ -391,7 +391,7 @@ seen:
   postgres-2 postgres-3: { location: 4294967296, receivedLocation: 4294967296 }
 concerns: |
   exit 1
-  critical successor postgres-1: nobody could take over from postgres-1 now (postgres-2: it lacks 1.0 GiB of the log, more than maximum_lag_on_failover; postgres-3: it lacks 1.0 GiB of the log, more than maximum_lag_on_failover). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it lacks 1.0 GiB of WAL, more than maximum_lag_on_failover; postgres-3: it lacks 1.0 GiB of WAL, more than maximum_lag_on_failover). To do: repair or add a replica: matriarch plan shows how
 ---
 # A server in maintenance.
 from: bases/node-3-is-in-maintenance
@@ -425,7 +425,7 @@ applied: {}
 seen: { postgres-2: { serverVersion: 120022 }, node-1 node-2 node-3: { clock: 1797933600 } }
 concerns: |
   exit 0
-  warning version crm: PostgreSQL gets no security fixes: it is 12.22, whose last fixes came in November 2024. To do: move the data to a newer major version: docs/upgrades.md says how
+  warning version crm: PostgreSQL gets no security fixes: it is 12.22, whose last fixes came in November 2024. To do: move the data to a newer major version: docs/changes.md says how
 ---
 # A certificate that ends.
 from: bases/the-leader-says-how-it-is
@@ -478,7 +478,7 @@ applied: {}
 seen: { haproxy@node-2: refused }
 concerns: |
   exit 1
-  warning unseen haproxy on node-2: haproxy on node-2 could not be looked at: refused
+  warning unseen haproxy on node-2: haproxy on node-2 could not be checked: refused
 ---
 # An etcd that does not answer.
 applied: {}
@@ -506,14 +506,14 @@ applied: {}
 seen: { configuration: timed out }
 concerns: |
   exit 1
-  warning unseen Patroni's configuration: Patroni's configuration could not be looked at: timed out
+  warning unseen Patroni's configuration: Patroni's configuration could not be checked: timed out
 ---
 # A server that does not answer.
 applied: {}
 seen: { node-3: no route to host }
 concerns: |
   exit 1
-  warning unseen node-3: node-3 could not be looked at: no route to host. To do: make node-3 reachable; most changes wait for that
+  warning unseen node-3: node-3 could not be checked: no route to host. To do: make node-3 reachable; most changes wait for that
 ---
 # A replica that streams beside a silent Patroni.
 applied: {}

@@ -41,6 +41,6 @@ plan: |
 seen: { configuration: { synchronous_mode: false }, node-3: no route to host }
 plan: |
   [] -> #1 configure, replicaRestart, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts the Postgres of all replicas, possibly at once
-  blocked: postgres.slots: node-3 could not be looked at; expected every node reachable before Patroni restarts the replicas. To do: Make the node reachable or take it out of the manifest, then try again.
+  blocked: postgres.slots: node-3 could not be checked; expected every node reachable before Patroni restarts the replicas. To do: Make the node reachable or take it out of the manifest, then try again.
   note: configuration: Patroni has settings that the manifest does not, and keeps them: synchronous_mode_strict = true. To take one back, set it to null under postgres.configuration
-  alarm: node-3 could not be looked at: no route to host
+  alarm: node-3 could not be checked: no route to host

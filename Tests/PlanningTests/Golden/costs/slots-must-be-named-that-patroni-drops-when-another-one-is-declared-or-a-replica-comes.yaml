@@ -11,7 +11,7 @@ plan: |
   [2] -> #3 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #4 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #5 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
-  note: the size of postgres-1's data is not known: check that there is room for a copy
+  note: the size of postgres-1's data is not known: check that there is room for a new replica
   note: postgres-1: replication slots that were made by hand are lost: cdc, dwh. To keep them, first declare all of them in postgres.slots, and apply that alone
 ---
 # Each start of the leader's Postgres does the same, and keeps its tables.

@@ -22,6 +22,6 @@ seen: { postgres-1: { patroniVersion: "3.1.2" } }
 only: [note]
 plan: |
   note: postgres-1: replication slots that were made by hand are lost: cdc. To keep them, first declare all of them in postgres.slots, and apply that alone
-  note: postgres-1: physical replication slots begin anew on the next leader: kept. Patroni keeps their place from version 3.2 on
+  note: postgres-1: physical replication slots lose their position when the lead moves: kept. Patroni keeps their place from version 3.2 on
   note: postgres-1: unlogged tables are emptied: crm.public.cache
   note: sessions that this plan ends: 3 on postgres-2, 14 on postgres-1 (2 in a transaction, 1 listening)

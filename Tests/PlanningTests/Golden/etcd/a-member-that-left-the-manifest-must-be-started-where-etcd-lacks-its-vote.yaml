@@ -13,4 +13,4 @@ plan: |
   [8] -> #9 recreate:postgres-1, replicaRestart, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379'
   note: etcd-2 on node-2 left the manifest; it stays until etcd's member list can be read
   note: etcd-3 on node-3 left the manifest; it stays until etcd's member list can be read
-  alarm: etcd-1 could not be looked at: silent
+  alarm: etcd-1 could not be checked: silent

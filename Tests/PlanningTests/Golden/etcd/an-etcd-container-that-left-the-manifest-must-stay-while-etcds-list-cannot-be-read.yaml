@@ -8,5 +8,5 @@ plan: |
   [4] -> #5 reload:postgres-3@node-3, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379','10.0.0.12:2379'
   [5] -> #6 reload:postgres-1@node-1, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379','10.0.0.12:2379'
   note: etcd-3 on node-3 left the manifest; it stays until etcd's member list can be read
-  alarm: etcd-1 could not be looked at: refused
-  alarm: etcd-2 could not be looked at: refused
+  alarm: etcd-1 could not be checked: refused
+  alarm: etcd-2 could not be checked: refused

@@ -1,9 +1,9 @@
-# It said "could be looked at only in part", in yellow.
+# It said "could be checked only in part", in yellow.
 seen:
   node-1: no route to host
   haproxy@node-2 haproxy@node-3:
     { pg_write postgres-1: DOWN, pg_write postgres-2: DOWN, pg_write postgres-3: DOWN }
 only: [crm is down, wait half a minute]
 status: |
-  crm is down: nobody can write, as node-1 could not be looked at, and no other member leads (and 1 more).
+  crm is down: nobody can write, as node-1 could not be checked, and no other member leads (and 1 more).
   next        wait half a minute, as Patroni elects a leader by itself. If nobody leads then: matriarch recover --dry-run

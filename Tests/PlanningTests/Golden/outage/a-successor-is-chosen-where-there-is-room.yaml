@@ -2,7 +2,7 @@ seen: { node-2: { freeSpace: 67MiB, diskSize: 15GiB } }
 command: switchover
 plan: |
   [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
-  [1] -> #2 switchover:postgres-3, writePause, postgres-3 is to lead
+  [1] -> #2 switchover:postgres-3, writePause, postgres-3 becomes the leader
 ---
 # Also where all members are recreated, and the preferred one is full.
 manifest:

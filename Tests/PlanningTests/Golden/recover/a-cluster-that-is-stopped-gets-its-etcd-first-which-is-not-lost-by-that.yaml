@@ -6,7 +6,7 @@ plan: |
   [] -> #3 start:etcd-3@node-3, its container is stopped
   [1,2,3] -> #4 set-aside:postgres-1, it may have rows that postgres-2 lacks
   [4] -> #5 recover:postgres-2, it goes on with its own data, whatever others wrote since
-  [5] -> #6 forget-leaders, postgres-2 is to lead, whoever led before
+  [5] -> #6 forget-leaders, postgres-2 becomes the leader
   [6] -> #7 start:postgres-2, the cluster goes on with its data
   [7] -> #8 check:postgres-2, the others follow it only if it has what it was chosen by
   [8] -> #9 start:postgres-1, it follows postgres-2

@@ -7,7 +7,7 @@ plan: |
   [2] -> #3 set-aside:postgres-1, it may have rows that postgres-2 lacks
   [2] -> #4 set-aside:postgres-3, it may have rows that postgres-2 lacks
   [3,4] -> #5 recover:postgres-2, it goes on with its own data, whatever others wrote since
-  [5] -> #6 forget-leaders, postgres-2 is to lead, whoever led before
+  [5] -> #6 forget-leaders, postgres-2 becomes the leader
   [6] -> #7 start:postgres-2, the cluster goes on with its data
   [7] -> #8 check:postgres-2, the others follow it only if it has what it was chosen by
   [8] -> #9 start:postgres-1, it follows postgres-2

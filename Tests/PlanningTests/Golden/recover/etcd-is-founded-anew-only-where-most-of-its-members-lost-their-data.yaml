@@ -23,10 +23,10 @@ details: |
 # One that could not be seen may have clients.
 seen: { node-3: no route to host }
 plan: |
-  blocked: crm: node-3 could not be looked at; expected every server reachable before etcd starts again with one member: another member that still runs would be a second etcd. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
+  blocked: crm: node-3 could not be checked; expected every server reachable before etcd starts again with one member: another member that still runs would be a second etcd. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
   alarm: etcd-1 is not healthy
   alarm: etcd-2 has no container
-  alarm: node-3 could not be looked at: no route to host
+  alarm: node-3 could not be checked: no route to host
 ---
 # One that is stopped is not lost by that.
 applied: {}

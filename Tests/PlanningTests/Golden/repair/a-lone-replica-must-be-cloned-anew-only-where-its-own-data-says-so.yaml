@@ -6,7 +6,7 @@ plan: |
 ---
 seen: { postgres-2: { timeline: 2 } }
 plan: |
-  [] -> #1 reinitialize:postgres-2, dataLoss, hazard data-loss, it is running but does not stream; its data is on timeline 2, the leader's on 1: it may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-2, dataLoss, hazard data-loss, it is running but does not stream; its data is on timeline 2, the leader's on 1: it may hold rows that no other member has
 ---
 seen: { postgres-2: { timeline: 1, state: start failed } }
 plan: |

@@ -9,11 +9,11 @@ plan: |
 ---
 seen: { postgres-3: { timeline: 1 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is on timeline 1, the leader's on 3: it may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is on timeline 1, the leader's on 3: it may hold rows that no other member has
 ---
 seen: { postgres-3: { timeline: null } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is on a timeline that is not known, the leader's on 3: it may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is on a timeline that is not known, the leader's on 3: it may hold rows that no other member has
 ---
 # Postgres cannot start from it: that is no copy. The lab's wrecked replica is such a one.
 seen: { postgres-3: { state: start failed } }

@@ -5,11 +5,11 @@ seen:
   postgres-3:
     { state: start failed, timeline: null, replicationState: null, container: { startedAt: 9000 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
 ---
 seen: { history: [{ timeline: 4, leader: postgres-3 }, { timeline: 5, leader: postgres-1 }] }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
 ---
 # A leader that lost etcd for a moment promotes anew.
 seen:
@@ -18,7 +18,7 @@ seen:
     - { timeline: 4, leader: postgres-1 }
     - { timeline: 5, leader: postgres-1 }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
 ---
 seen:
   history:
@@ -39,48 +39,48 @@ seen:
     - { timeline: 5, leader: postgres-1 }
     - { timeline: 6, leader: postgres-2 }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
 ---
 # Of one whose leader was gone at once no history tells it.
 seen: { history: [{ timeline: 5, leader: postgres-1 }] }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 4: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 4: its data may hold rows that no other member has
 ---
 seen: { history: [{ timeline: 3, leader: postgres-2 }] }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 4: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 4: its data may hold rows that no other member has
 ---
 seen: { history: connection refused }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni did not say who led before postgres-1 (connection refused): its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni did not say who led before postgres-1 (connection refused): its data may hold rows that no other member has
 ---
 seen: { history: null }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni was not asked who led before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni was not asked who led before postgres-1: its data may hold rows that no other member has
 ---
 # Nor of the first timeline.
 seen:
   postgres-1 postgres-2: { timeline: 2 }
   history: [{ timeline: 2, leader: postgres-1 }]
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 1: its data may hold rows that no other member has
 ---
 seen: { history: [], postgres-1: { timeline: null }, postgres-2: { timeline: null } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
 ---
 # No server says such a thing by itself.
 seen: { postgres-1 postgres-2: { timeline: -9223372036854775808 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
 ---
 seen: { postgres-1 postgres-2: { timeline: -1 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
 ---
 seen: { postgres-1 postgres-2: { timeline: 0 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other copy has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
 ---
 # Nobody else ever led.
 seen: { postgres-1 postgres-2: { timeline: 1 } }

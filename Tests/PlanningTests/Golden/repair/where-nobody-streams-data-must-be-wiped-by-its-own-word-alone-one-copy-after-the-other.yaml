@@ -8,7 +8,7 @@ concerns: |
   exit 1
   critical replica postgres-2: postgres-2 is running but does not stream. To do: see why: matriarch logs postgres-2 --errors
   critical replica postgres-3: postgres-3 is running but does not stream. To do: see why: matriarch logs postgres-3 --errors
-  critical successor postgres-1: nobody could take over from postgres-1 now (postgres-2: it is not a healthy replica; postgres-3: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it is not a healthy replica; postgres-3: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
 ---
 # The first has to stream before the second is touched.
 seen: { postgres-2 postgres-3: { state: start failed } }

@@ -2,9 +2,9 @@ from: bases/members-have-lost-etcd
 seen: { postgres-1: exited, node-3: no route to host }
 command: start
 plan: |
-  blocked: crm: node-3 could not be looked at; expected every server reachable before anything starts. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
+  blocked: crm: node-3 could not be checked; expected every server reachable before anything starts. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
   alarm: postgres-1 does not run: its container is exited
-  alarm: node-3 could not be looked at: no route to host
+  alarm: node-3 could not be checked: no route to host
 ---
 # What starts may be the vote that etcd lacks.
 seen: { etcd-1 etcd-2: { isHealthy: false, leaderID: null } }
@@ -12,4 +12,4 @@ plan: |
   [] -> #1 start:postgres-1@node-1, its container is stopped
   alarm: etcd-1 is not healthy
   alarm: etcd-2 is not healthy
-  alarm: node-3 could not be looked at: no route to host
+  alarm: node-3 could not be checked: no route to host

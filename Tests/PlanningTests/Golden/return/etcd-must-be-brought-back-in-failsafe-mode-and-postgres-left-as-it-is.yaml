@@ -17,7 +17,7 @@ plan: |
   [1,2,3,4,5,6] -> #8 start:etcd-2@node-2, its container is exited
   note: Postgres is left as it is until etcd is back and Patroni's failsafe mode has ended. Then run plan again
   alarm: Patroni has lost etcd, and lets the leader go on by its failsafe mode
-  alarm: etcd-3 could not be looked at: refused
+  alarm: etcd-3 could not be checked: refused
 ---
 # A new one would let whoever comes first lead beside the leader.
 seen: { etcd-1 etcd-2 etcd-3: lost }

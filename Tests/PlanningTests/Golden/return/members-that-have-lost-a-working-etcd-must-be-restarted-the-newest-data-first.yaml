@@ -58,4 +58,4 @@ seen: { postgres-2: { dcsLastSeen: 9995, role: leader } }
 plan: |
   [] -> #1 restart:postgres-1, replicaRestart, it is running but does not stream
   [1] -> #2 restart:postgres-3, replicaRestart, it is running but does not stream
-  alarm: Patroni's configuration could not be looked at: 503
+  alarm: Patroni's configuration could not be checked: 503

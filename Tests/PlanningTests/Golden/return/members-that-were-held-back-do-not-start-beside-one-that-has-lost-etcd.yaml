@@ -28,7 +28,7 @@ command: recover --keep postgres-2
 plan: |
   [] -> #1 stop:postgres-2, outage, hazard outage, nobody may write until one leads
   [1] -> #2 recover:postgres-2, it goes on with its own data, whatever others wrote since
-  [2] -> #3 forget-leaders, postgres-2 is to lead, whoever led before
+  [2] -> #3 forget-leaders, postgres-2 becomes the leader
   [3] -> #4 start:postgres-2, the cluster goes on with its data
   [4] -> #5 check:postgres-2, the others follow it only if it has what it was chosen by
   [5] -> #6 start:postgres-1, it follows postgres-2

@@ -27,4 +27,3 @@ only: [add, blocked, room for a copy]
 plan: |
   [] -> #1 add:postgres-4, postgres-4 does not exist
   [1] -> #2 add:postgres-5, postgres-5 does not exist
-  note: the size of postgres-1's data is not known: check that there is room for a copy

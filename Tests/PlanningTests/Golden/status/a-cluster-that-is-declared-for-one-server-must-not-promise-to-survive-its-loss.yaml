@@ -7,9 +7,9 @@ applied:
 verify: |
   holds: one member leads, and all name it: postgres-1, named by 1
   holds: clients can write: nothing speaks against it
-  holds: all is as declared, secrets aside: nothing to do
+  holds: everything matches the manifest (secrets are not compared): nothing to do
   unknown: disks have room: no server said
-  unknown: no log waits for the WAL archive: the leader's Postgres could not be asked
+  unknown: no WAL waits for the archive: the leader's Postgres could not be asked
   holds: etcd has room: no member is near its limit
   holds: the servers' clocks agree: within half a minute
   holds: the lead rests: it moves seldom
@@ -19,5 +19,5 @@ verify: |
   unknown: clients get connections: the leader's Postgres could not be asked
   unknown: transaction numbers are left: the leader's Postgres could not be asked
   unknown: no old transaction is open: the leader's Postgres could not be asked
-  unknown: no slot keeps old log: the leader's Postgres could not be asked
+  unknown: no slot keeps old WAL: the leader's Postgres could not be asked
   holds: Postgres gets fixes: 17.11

@@ -19,7 +19,7 @@ only: ["postgres  ", gets fixes]
 status: |
   postgres    14.23, whose last fixes came in November 2026
 verify: |
-  broken: Postgres gets fixes: PostgreSQL gets no security fixes: it is 14.23, whose last fixes came in November 2026. To do: move the data to a newer major version: docs/upgrades.md says how
+  broken: Postgres gets fixes: PostgreSQL gets no security fixes: it is 14.23, whose last fixes came in November 2026. To do: move the data to a newer major version: docs/changes.md says how
 ---
 seen: { node-2: { clock: 1793527200 }, postgres-2: { container: { brought: { made: null } } } }
 only: [gets fixes]

@@ -1,6 +1,6 @@
 seen: { node-3: "no answer to SSH for 10s" }
 status: |
-  crm could be looked at only in part: node-3 could not be looked at: no answer to SSH for 10s. postgres-1 leads (since the cluster was made).
+  crm could be checked only in part: node-3 could not be checked: no answer to SSH for 10s. postgres-1 leads (since the cluster was made).
 
   member      node    role     state      lag  image
   postgres-1  node-1  leader   running    –    spilo-17:4.0-p2
@@ -14,4 +14,4 @@ status: |
   next        make node-3 reachable; most changes wait for that
 concerns: |
   exit 1
-  warning unseen node-3: node-3 could not be looked at: no answer to SSH for 10s. To do: make node-3 reachable; most changes wait for that
+  warning unseen node-3: node-3 could not be checked: no answer to SSH for 10s. To do: make node-3 reachable; most changes wait for that

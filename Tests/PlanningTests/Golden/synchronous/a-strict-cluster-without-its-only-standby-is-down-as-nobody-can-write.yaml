@@ -11,7 +11,7 @@ concerns: |
   exit 1
   critical cluster crm: nobody can write, as synchronous_mode_strict waits for a replica and none streams from postgres-1. To do: see what brings a replica back: matriarch plan. To write before that, set postgres.synchronous: { mode: on } and apply; new rows are then on one server only
   critical replica postgres-2: postgres-2 does not run: its container is exited. To do: see why: matriarch logs postgres-2 --errors
-  critical successor postgres-1: nobody could take over from postgres-1 now (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
 ---
 only: [confirms]
 verify: |
@@ -22,7 +22,7 @@ seen: { postgres-1: { replication: { postgres-2: { state: streaming, syncState: 
 concerns: |
   exit 1
   critical replica postgres-2: postgres-2 does not run: its container is exited. To do: see why: matriarch logs postgres-2 --errors
-  critical successor postgres-1: nobody could take over from postgres-1 now (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
 ---
 # To turn the mode on before the standby is back would stop them, too.
 from: bases/a-strict-pair

@@ -3,12 +3,12 @@ from: bases/a-quorum-of-standbys
 command: switchover --to postgres-2
 plan: |
   [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
-  [1] -> #2 switchover:postgres-2, writePause, postgres-2 is to lead
+  [1] -> #2 switchover:postgres-2, writePause, postgres-2 becomes the leader
 ---
 command: switchover --to postgres-3
 plan: |
   [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
-  [1] -> #2 switchover:postgres-3, writePause, postgres-3 is to lead
+  [1] -> #2 switchover:postgres-3, writePause, postgres-3 becomes the leader
 ---
 manifest:
   postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" }

@@ -17,4 +17,4 @@ concerns: |
   exit 1
   critical cluster crm: nobody can write, as synchronous_standby_names waits for a replica and none streams from postgres-1. To do: see what brings a replica back: matriarch plan. To write before that, set the parameter synchronous_standby_names: null and apply; new rows are then on one server only
   critical replica postgres-2: postgres-2 does not run: its container is exited. To do: see why: matriarch logs postgres-2 --errors
-  critical successor postgres-1: nobody could take over from postgres-1 now (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how

@@ -20,7 +20,7 @@ plan: |
 ---
 seen: { node-3: no route to host }
 plan: |
-  blocked: tls: node-3 could not be looked at; expected every node reachable before the authority changes. To do: Make the node reachable or take it out of the manifest, then try again.
+  blocked: tls: node-3 could not be checked; expected every node reachable before the authority changes. To do: Make the node reachable or take it out of the manifest, then try again.
 only: [authority changes]
 ---
 # All would have got certificates that the running etcd and HAProxy refuse.

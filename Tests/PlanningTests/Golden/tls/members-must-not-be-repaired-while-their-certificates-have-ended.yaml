@@ -11,9 +11,9 @@ plan: |
   alarm: postgres-1 does not answer: certificate has expired
   alarm: postgres-2 does not answer: certificate has expired
   alarm: postgres-3 does not answer: certificate has expired
-  alarm: etcd-1 could not be looked at: certificate has expired
-  alarm: etcd-2 could not be looked at: certificate has expired
-  alarm: etcd-3 could not be looked at: certificate has expired
+  alarm: etcd-1 could not be checked: certificate has expired
+  alarm: etcd-2 could not be checked: certificate has expired
+  alarm: etcd-3 could not be checked: certificate has expired
 concerns: |
   exit 1
   critical replica postgres-1: postgres-1 does not answer: certificate has expired. To do: see why: matriarch logs postgres-1 --errors
@@ -22,7 +22,7 @@ concerns: |
   critical certificate node-1: the certificate of node-1 ended at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
   critical certificate node-2: the certificate of node-2 ended at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
   critical certificate node-3: the certificate of node-3 ended at 1970-04-01T01:46:40Z. To do: give it a new one: matriarch apply
-  warning unseen etcd-1: etcd-1 could not be looked at: certificate has expired
-  warning unseen etcd-2: etcd-2 could not be looked at: certificate has expired
-  warning unseen etcd-3: etcd-3 could not be looked at: certificate has expired
+  warning unseen etcd-1: etcd-1 could not be checked: certificate has expired
+  warning unseen etcd-2: etcd-2 could not be checked: certificate has expired
+  warning unseen etcd-3: etcd-3 could not be checked: certificate has expired
 only: [certificate, restart, recreate]

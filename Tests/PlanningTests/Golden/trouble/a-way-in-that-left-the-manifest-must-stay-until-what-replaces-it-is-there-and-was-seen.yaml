@@ -11,5 +11,5 @@ plan: |
 seen: { node-2: connection refused }
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
-  note: haproxy on node-1 left the manifest; it stays, as node-2 could not be looked at
-  alarm: node-2 could not be looked at: connection refused
+  note: haproxy on node-1 left the manifest; it stays, as node-2 could not be checked
+  alarm: node-2 could not be checked: connection refused

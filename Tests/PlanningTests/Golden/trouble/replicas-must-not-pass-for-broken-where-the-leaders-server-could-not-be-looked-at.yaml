@@ -9,6 +9,6 @@ plan: |
   [] -> #2 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p9, ghcr.io/zalando/spilo-17:4.0-p9 is not on node-2
   [] -> #3 write:node-3, compose.yaml (differs) → as declared
   [] -> #4 pull:node-3:ghcr.io/zalando/spilo-17:4.0-p9, ghcr.io/zalando/spilo-17:4.0-p9 is not on node-3
-  note: postgres-2 has to wait: it has no leader to stream from, and node-1 could not be looked at. Its change of image waits for that
-  note: postgres-3 has to wait: it has no leader to stream from, and node-1 could not be looked at. Its change of image waits for that
-  alarm: node-1 could not be looked at: its host key has changed
+  note: postgres-2 has to wait: it has no leader to stream from, and node-1 could not be checked. Its change of image waits for that
+  note: postgres-3 has to wait: it has no leader to stream from, and node-1 could not be checked. Its change of image waits for that
+  alarm: node-1 could not be checked: its host key has changed

@@ -75,7 +75,7 @@ extension DatabaseText {
                 + " DELETE or UPDATE without a filter"
         default:
             return
-                "newer images of Postgres keep realtime from the log of changes until they are told"
+                "newer images of Postgres keep realtime from reading the WAL until they are told"
                 + " to let it read. This step tells them"
         }
     }

@@ -106,7 +106,7 @@ extension Member {
 extension Observed {
     /// For people: how far it is.
     fileprivate func replay(of member: MemberName, behind leader: MemberName?) -> String {
-        let text = "replays its own log before it streams again"
+        let text = "replays its own WAL before it streams again"
         guard let rate = replayRates?[member]?.bytes, rate > 0,
             let end = leader.flatMap({ members[$0]?.value?.location }),
             let here = members[member]?.value?.location, end > here
@@ -139,7 +139,7 @@ extension Observed {
         guard !known.values.contains(where: { $0.copies > 0 }),
             let sender = known.filter({ $0.value.stuckCopies > 0 }).min(by: { $0.key < $1.key })
         else { return nil }
-        return "its copy waits for the WAL archive of \(sender.key), which fails"
+        return "its clone waits for the WAL archive of \(sender.key), which fails"
             + (sender.value.archiving?.reason.map { ": \($0)" } ?? "")
     }
 

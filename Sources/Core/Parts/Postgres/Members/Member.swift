@@ -217,7 +217,7 @@ package struct Member: CustomStringConvertible, Sendable {
         case .streams(.unknown, _): "the lag of \(name) is not known"
         case .notStreaming(let reason, _): "\(name) \(reason)"
         case .unreachable(let reason): "\(name) does not answer: \(reason)"
-        case .unseen: "\(name) could not be looked at"
+        case .unseen: "\(name) could not be checked"
         }
     }
 }

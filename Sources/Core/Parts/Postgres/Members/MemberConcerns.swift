@@ -122,7 +122,7 @@ extension Concerns {
         }
         tell(
             .successor, isOnItsWay ? .warning : .critical, of: .member(leader.service),
-            "nobody could take over from \(leader) now (\(reasons.joined(separator: "; ")))",
+            "if \(leader) fails now, no replica can take over (\(reasons.joined(separator: "; ")))",
             remedy: isOnItsWay ? nil : "repair or add a replica: matriarch plan shows how")
     }
 

@@ -30,7 +30,7 @@ struct OwnTimeline: Action.Task {
         Traits(
             verb == .begin ? .change : nil, member.service, on: topology.member(member)?.node,
             verb == .begin
-                ? "recover by its own log alone" : "check that \(member) leads with its own data")
+                ? "recover from its own WAL alone" : "check that \(member) leads with its own data")
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {

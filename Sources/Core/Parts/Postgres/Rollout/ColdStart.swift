@@ -68,7 +68,7 @@ struct ColdStart {
         }
         run(
             "forget-leaders", ForgetLeaders(system: system),
-            because: [.topology("\(name) is to lead, whoever led before")], limit: nil)
+            because: [.topology("\(name) becomes the leader")], limit: nil)
         let started = draft.add(
             "start:\(name)", .member(.start, first), because: [.topology(cause)], after: after,
             guards: areDown, done: .leadsFirst(name))

@@ -30,7 +30,7 @@ struct Copies: Stage {
             if !members.isEmpty {
                 draft.advise(
                     "the size of \(leader.name)'s data is not known: check that there is room"
-                        + " for a copy")
+                        + " for a new replica")
             }
             return
         }

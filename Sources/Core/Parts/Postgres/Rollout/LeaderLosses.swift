@@ -45,7 +45,7 @@ struct LeaderLosses {
         guard handsOver else { return }
         if !movedSlots.isEmpty {
             draft.advise(
-                "\(leader): physical replication slots begin anew on the next leader:"
+                "\(leader): physical replication slots lose their position when the lead moves:"
                     + " \(Self.list(movedSlots)). Patroni keeps their place from version 3.2 on")
         }
         if !activity.unloggedTables.isEmpty {

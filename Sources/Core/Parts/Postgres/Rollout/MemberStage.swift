@@ -200,7 +200,8 @@ struct MemberStage: Stage {
                 situation.desired.name,
                 seen: "volumes with members' data, but no etcd that knows the cluster",
                 expected: "both etcd's data and members' data, or neither",
-                remedy: "Without etcd, Matriarch cannot tell which copy is the newest. Restore"
+                remedy:
+                    "Without etcd, Matriarch cannot tell which member has the newest data. Restore"
                     + " etcd's volume, or move the members' volumes away.")
             return
         }

@@ -61,7 +61,7 @@ extension RolloutStage {
         let most = max(ByteCount(configured ?? 1 << 20), maxLag)
         let lag = ByteCount(max(0, end.distance(since: here)))
         return lag > most
-            ? "it lacks \(lag.rounded) of the log, more than maximum_lag_on_failover" : nil
+            ? "it lacks \(lag.rounded) of WAL, more than maximum_lag_on_failover" : nil
     }
 
     /// Who could take over now, the first choice first.

@@ -11,7 +11,7 @@ extension RolloutStage {
         let place = own.map { "on timeline \($0)" } ?? "on a timeline that is not known"
         return
             "its data is \(place), the leader's on \(leaders.map { "\($0)" } ?? "one that is not known")"
-            + ": it may hold rows that no other copy has"
+            + ": it may hold rows that no other member has"
     }
 
     /// S6: what Postgres cannot start from tells no timeline, and is no copy of anything unless it led.
@@ -43,6 +43,6 @@ extension RolloutStage {
                 : "it was the last to lead before \(leader)"
         case (.known, _): why = "it is not known who led before \(leader)"
         }
-        return why + ": its data may hold rows that no other copy has"
+        return why + ": its data may hold rows that no other member has"
     }
 }

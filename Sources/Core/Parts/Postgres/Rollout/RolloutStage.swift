@@ -192,6 +192,6 @@ struct RolloutStage: Stage {
 
     /// S4: while something is unknown, nothing may lower redundancy.
     func isEverythingSeen(_ names: [MemberName]) -> Bool {
-        draft.isEverythingSeen(names, before: "a healthy copy is taken down")
+        draft.isEverythingSeen(names, before: "a healthy member is taken down")
     }
 }

@@ -32,7 +32,7 @@ extension StopStartStage {
         ])
         draft.add(
             "keep-log:\(node)", .patroni(.configure(patch)),
-            title: "keep the log for \(members.map(\.rawValue).joined(separator: ", "))",
+            title: "keep the WAL for \(members.map(\.rawValue).joined(separator: ", "))",
             because: [
                 .topology("without it, all of the data has to be copied after the maintenance")
             ],
@@ -74,7 +74,7 @@ extension StopStartStage {
         let patch = JSONValue.object([key: .object([slot: .null])])
         draft.add(
             "let-go-of-log:\(name)", .patroni(.configure(patch)),
-            title: "keep no more log for \(name) than it needs",
+            title: "keep no more WAL for \(name) than it needs",
             because: [.topology(cause)], after: after, guards: [.clusterSettled],
             done: .configurationHolds(patch), limit: .seconds(60))
     }

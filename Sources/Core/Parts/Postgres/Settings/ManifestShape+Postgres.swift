@@ -51,7 +51,7 @@ extension ManifestShape {
                 "A folder on a disk that every node has. New members keep their data there."),
             Key(
                 "walPath", .text(.disk),
-                "The same for the log (WAL), which needs a fast disk. Default: beside the data."),
+                "The same for the WAL, which needs a fast disk. Default: beside the data."),
             Key(
                 "configuration", .jsonObject,
                 "Patroni's dynamic configuration. null deletes a key. Keys that are not named stay as"
@@ -71,8 +71,8 @@ extension ManifestShape {
                         ObjectShape(keys: [
                             Key(
                                 "mode", .words(["on", "quorum", "strict"]), isRequired: true,
-                                "strict refuses writes without a synchronous copy."),
-                            Key("nodeCount", .integer(1...63), "How many copies. Default: 1."),
+                                "strict refuses writes without a synchronous replica."),
+                            Key("nodeCount", .integer(1...63), "How many replicas. Default: 1."),
                         ])),
                 ]), "Synchronous replication, in Patroni's dynamic configuration."),
             Key(

@@ -72,7 +72,7 @@ extension Draft {
                 .undeclared(
                     object: "the replication slot \(name)",
                     what:
-                        "the manifest does not have it, and every member keeps log for it. To drop"
+                        "the manifest does not have it, and every member keeps WAL for it. To drop"
                         + " it, set postgres.configuration.\(key).\(name) to null"))
         }
     }

@@ -53,7 +53,7 @@ enum PermanentSlots {
             ObjectShape(keys: [
                 Key(
                     "type", .words(["physical", "logical"]), isRequired: true,
-                    "physical: the whole log. logical: the changes of one database."),
+                    "physical: the whole WAL. logical: the changes of one database."),
                 Key("database", .text(.databaseName), "Only of a logical one, which needs it."),
                 Key("plugin", .text(.slotName), "The same: such as pgoutput."),
             ])), atLeast: 0)

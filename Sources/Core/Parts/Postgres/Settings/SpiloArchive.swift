@@ -55,7 +55,7 @@ extension Observed {
                 $0.value?.container(member.service)?.copiesByArchive == true
             })
         else { return nil }
-        return "a copy by \(member)'s own settings waits for the WAL archive, which fails"
+        return "a clone by \(member)'s own settings waits for the WAL archive, which fails"
             + (failure.reason.map { ": \($0)" } ?? "")
     }
 }
