@@ -150,9 +150,8 @@ install: build ## Install the program, its manual, completions, schemas and exam
 	install -d $(DESTDIR)$(PREFIX)/share/bash-completion/completions \
 	    $(DESTDIR)$(PREFIX)/share/zsh/site-functions \
 	    $(DESTDIR)$(PREFIX)/share/fish/vendor_completions.d \
-	    $(DESTDIR)$(PREFIX)/share/man/man1 $(DESTDIR)$(PREFIX)/share/doc/matriarch
-	cp -r README.md CHANGELOG.md docs examples schema $(DESTDIR)$(PREFIX)/share/doc/matriarch
-	chmod -R u=rwX,go=rX $(DESTDIR)$(PREFIX)/share/doc/matriarch
+	    $(DESTDIR)$(PREFIX)/share/man/man1
+	scripts/install-docs $(DESTDIR)$(PREFIX)/share/doc/matriarch
 	scripts/manual $(PROGRAM) $(DESTDIR)$(PREFIX)/share/man/man1
 	$(PROGRAM) completions bash \
 	    > $(DESTDIR)$(PREFIX)/share/bash-completion/completions/matriarch
