@@ -222,8 +222,8 @@ class Etcd:
 class HAProxy:
     """The statistics of the file that it has."""
 
-    def __init__(self, leader):
-        self.leader = leader
+    def __init__(self, leader, stopped):
+        self.leader, self.stopped = leader, stopped
 
     def answer(self, proxy, path):
         rows, backend = ["# pxname,svname,status"], None
@@ -234,7 +234,7 @@ class HAProxy:
                 backend = words[1]
                 rows.append(f"{backend},BACKEND,UP")
             elif words[:1] == ["server"]:
-                is_up = (words[1] == self.leader) == (backend == "pg_write")
+                is_up = (words[1] == self.leader) == (backend == "pg_write") and words[1] not in self.stopped
                 rows.append(f"{backend},{words[1]},{'UP' if is_up else 'DOWN'}")
         return 200, "\n".join(rows) + "\n"
 

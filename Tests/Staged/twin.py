@@ -248,7 +248,9 @@ def answer(world, all, manifest):
 
     patroni = Patroni(world.get("patroni", {}), manifest, of("patroni"))
     etcd = Etcd(world.get("etcd", {}), of("etcd"))
-    answers = {"patroni": patroni, "etcd": etcd, "haproxy": HAProxy(patroni.leader)}
+    stopped = {c["Config"]["Labels"].get("com.docker.compose.service")
+               for s in all for c in s.containers if not c["State"]["Running"]}
+    answers = {"patroni": patroni, "etcd": etcd, "haproxy": HAProxy(patroni.leader, stopped)}
     for place, component in places.items():
         serve(place, component, answers[component.kind])
 

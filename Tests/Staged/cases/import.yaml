@@ -195,7 +195,7 @@ right: A server that ssh cannot reach by its private address is named, with the 
 cluster.yaml: {}
 world: { applied: cluster.yaml }
 run: matriarch import root@192.0.2.1 --yes
-has: [10.0.0.2 .etcd-2, 10.0.0.2 could not be looked at, --node USER@ADDRESS]
+has: [10.0.0.2 .etcd-2, 10.0.0.2 could not be checked, --node USER@ADDRESS]
 exit: 1
 ---
 # A job made from the member's lines, with its data. Another one's database is not Supabase's.

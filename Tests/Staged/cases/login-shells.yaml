@@ -4,4 +4,4 @@ cluster.yaml: {}
 world: { applied: cluster.yaml, servers: { a: { shell: /usr/bin/fish }, b: { shell: /usr/bin/tcsh }, c: { shell: /usr/bin/fish } } }
 run: sh -c 'matriarch status cluster.yaml; matriarch run cluster.yaml postgres-1 -- true'
 has: shop is healthy
-lacks: [could not be looked at, "not found"]
+lacks: [could not be checked, "not found"]

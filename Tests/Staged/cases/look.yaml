@@ -1,4 +1,4 @@
-# Somebody stole the key that can only look (docs/look.md).
+# Somebody stole the key that can only look (docs/pipelines.md).
 right: Whatever they ask for, they get a plan or nothing.
 main.yaml: {}
 cluster.yaml: { postgres: { environment: { TZ: UTC } } }
@@ -20,7 +20,7 @@ run: >-
 has:
   - "a: the login shell ended.* before it started.*it can run nothing else: use another key"
   - "b .*the login failed: .* was refused by the server"
-  - "not everything could be looked at: a, b, c"
+  - "not everything could be checked: a, b, c"
 exit: 1
 ---
 right: A server that the proposal moves is not asked, and never taken for the old one.
@@ -28,7 +28,7 @@ main.yaml: {}
 cluster.yaml: { nodes: { b: { address: 192.0.2.9 } } }
 world: { applied: main.yaml }
 run: play look sh -c 'ssh -T lookout <cluster.yaml'
-has: "b could not be looked at.*its address or login is not the reviewed manifest's, so it was not asked"
+has: "b could not be checked.*its address or login is not the reviewed manifest's, so it was not asked"
 lacks: No changes\. shop matches
 exit: 1
 ---

@@ -6,7 +6,7 @@ world:
   servers: { c: { rests: 600, containers: { etcd-3: &off { state: exited, exit: 0 }, postgres-3: *off } } }
 run: matriarch plan cluster.yaml --detailed-exitcode
 has: ["c has been in maintenance since .*, and is left alone. Next: when the work there is done: matriarch maintain cluster.yaml c --done"]
-lacks: [start, could not be looked at]
+lacks: [start, could not be checked]
 exit: 0
 ---
 right: status says so too, and wakes nobody.

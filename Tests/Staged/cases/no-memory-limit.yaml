@@ -26,7 +26,7 @@ world:
   docker: { limits: false }
   servers: { a: { containers: { haproxy: { tried: { memory: (not set) → 1GiB } } } } }
 run: matriarch plan cluster.yaml --accept repeat
-has: ["haproxy +on a +recreate +memory", "--accept repeat +the last time it had no effect"]
+has: ["haproxy +on a +recreate +memory", "--accept repeat +the same change had no effect the last time"]
 ---
 right: So does who declares another limit.
 cluster.yaml: { haproxy: { resources: { memory: 2GiB } } }

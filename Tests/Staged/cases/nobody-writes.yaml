@@ -40,5 +40,5 @@ world:
   servers: { a: { silent: true } }
   patroni: { leader: nobody }
 run: matriarch status cluster.yaml
-has: ["^shop is down: nobody can write, as a could not be looked at, and no other member leads", "^next +wait half a minute"]
+has: ["^shop is down: nobody can write, as a could not be checked, and no other member leads", "^next +wait half a minute"]
 exit: 1

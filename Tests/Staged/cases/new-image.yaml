@@ -1,0 +1,16 @@
+# The manual's pictures of a plan show this.
+right: Replicas get a new image first, and the leader after a switchover.
+cluster.yaml: &shop
+  nodes:
+    { a: null, b: null, c: null,
+      db-1: { address: 192.0.2.1, privateAddress: 10.0.0.1 },
+      db-2: { address: 192.0.2.2, privateAddress: 10.0.0.2 },
+      db-3: { address: 192.0.2.3, privateAddress: 10.0.0.3 } }
+  etcd: { members: { etcd-1: { node: db-1 }, etcd-2: { node: db-2 }, etcd-3: { node: db-3 } } }
+  haproxy: { nodes: [db-1, db-2, db-3] }
+  postgres: &postgres
+    members: { postgres-1: { node: db-1 }, postgres-2: { node: db-2 }, postgres-3: { node: db-3 } }
+before.yaml: { <<: *shop, postgres: { <<: *postgres, image: "ghcr.io/zalando/spilo-17:4.0-p2" } }
+world: { applied: before.yaml, docker: { registry: { "ghcr.io/zalando/spilo-17:4.0-p3": new } } }
+run: matriarch plan cluster.yaml
+has: ["3 to change, 0 to remove · 1 switchover"]
