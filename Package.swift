@@ -164,7 +164,7 @@ let package = Package(
         // Plans performed in a simulated world, by seed: `make simulate`.
         .executableTarget(
             name: "simulate", dependencies: simulation, path: "Tests/Simulation",
-            swiftSettings: strict),
+            exclude: ["README.md", "mutants.md"], swiftSettings: strict),
         .testTarget(
             name: "SimulationTests", dependencies: ["simulate", "TestCluster"] + simulation,
             swiftSettings: plain),

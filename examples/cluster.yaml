@@ -70,7 +70,7 @@ secrets:
   realtime-encryption: { env: REALTIME_ENCRYPTION }    # 16 characters
   dashboard-password: { env: DASHBOARD_PASSWORD }      # opens Studio behind the gateway, for the user supabase
   # Optional, but better: Patroni's REST API asks the user `patroni` for it before it changes something.
-  # Without it the password is made from the superuser's: see docs/ports.md. Another one recreates every member.
+  # Without it the password is made from the superuser's: see docs/network.md. Another one recreates every member.
   patroni:     { env: PATRONI_PASSWORD }
   ca-key: { file: secrets/ca.key }                     # see tls
   mail-password: { env: MAIL_PASSWORD }
@@ -119,7 +119,7 @@ postgres:
       writes: []                            # the same, and insert, update, delete
       memberOf: [pg_monitor]
       tls: true                             # refused without TLS
-      from: [198.51.100.0/24, servers]      # and from elsewhere; docs/roles.md explains `servers`
+      from: [198.51.100.0/24, servers]      # and from elsewhere; docs/applications.md explains `servers`
 
   # Optional. Names of members that are not pinned: PREFIX-1, PREFIX-2, …
   memberPrefix: postgres
@@ -157,8 +157,8 @@ postgres:
   # Optional. Values are text, numbers or booleans as written, { secret: NAME }, or text with
   # ${secret.NAME}, ${database.host}, ${database.port}, ${database.readPort} and ${database.name}
   # in it. In an address write ${secret.NAME.encoded}; $${ is a literal ${. Services may also have
-  # ${database.poolerHost} and ${database.poolerPort}: see docs/pooler.md.
-  # ALLOW_NOSSL says who may connect without TLS: see docs/ports.md.
+  # ${database.poolerHost} and ${database.poolerPort}: see docs/applications.md.
+  # ALLOW_NOSSL says who may connect without TLS: see docs/network.md.
   environment:
     TZ: UTC                                 # of the container; Postgres has the parameter timezone
 
@@ -169,7 +169,7 @@ postgres:
   # with :ro to make it read-only.
   volumes: ["/srv/backup:/backup", "certificates:/certificates:ro"]
 
-  # Optional. As etcd.dataPath, for the data and for the log (WAL), which is beside the data otherwise.
+  # Optional. As etcd.dataPath, for the data and for the WAL, which is beside the data otherwise.
   dataPath: /srv/postgres
   walPath: /srv/wal
 
@@ -185,7 +185,7 @@ postgres:
         log_statement: null
 
   # Optional. Synchronous replication: false, true, or a mode with a count.
-  # on: wait for a copy while there is one; quorum: any of them; strict: refuse writes without one.
+  # on: wait for a replica while there is one; quorum: any of them; strict: refuse writes without one.
   synchronous: { mode: quorum, nodeCount: 1 }
 
   # Optional. Replication slots that survive a switchover. Declare all that you need: Patroni drops others
@@ -196,7 +196,7 @@ postgres:
     warehouse: { type: physical }
 
   # Optional. What is local to a member and wins over the above. pg_hba is reloaded; other
-  # changes recreate members. A pg_hba replaces all of Spilo's rules: docs/ports.md has those that
+  # changes recreate members. A pg_hba replaces all of Spilo's rules: docs/network.md has those that
   # Patroni, replicas and HAProxy need.
   spiloConfiguration:
     postgresql:
@@ -208,8 +208,8 @@ postgres:
   # Optional; false. Delete the data of a member that is removed. Asks for --accept data-loss.
   deleteVolumes: false
 
-# Optional. Whole copies of the database and the log between them, in a store elsewhere: from them one can
-# go back to any moment. Turning this on recreates the members, one at a time, and makes the first copy.
+# Optional. Backups of the database and the WAL between them, in a store elsewhere: from them one can
+# go back to any moment. Turning this on recreates the members, one at a time, and makes the first backup.
 backups:
   store:
     s3:
@@ -234,7 +234,7 @@ backups:
   limits: { line: 50MiB, disk: 100MiB }     # optional; what a backup may send and read in a second
   keep: 14 days                             # optional; how far back one can go
   maxLoss: 1m                               # optional; how much may be lost with all servers
-  encryption: { secret: backup-key }        # optional; without this secret no copy can be read again
+  encryption: { secret: backup-key }        # optional; keep this secret: without it nobody can read the backups
   verify: weekly                            # optional; how old a proof may be: matriarch backup verify
 
 # Optional. Leads clients to the leader (write) and to the replicas (read).
@@ -250,7 +250,7 @@ haproxy:
   resources: { memory: 512MiB, cpus: 1 }            # optional
 
 # Optional. PgBouncer before HAProxy: clients that connect here wait while the lead moves, and no transaction
-# fails. See docs/pooler.md for what does not go through it.
+# fails. See docs/applications.md for what does not go through it.
 pooler:
   image: edoburu/pgbouncer:v1.26.1-p0
   nodes: [db-1, db-2]
@@ -260,7 +260,7 @@ pooler:
   environment: { TZ: UTC }                          # optional
   resources: { memory: 256MiB, cpus: 1 }            # optional
 
-# Optional. Certificates for all parts, which each apply renews in time. See docs/tls.md.
+# Optional. Certificates for all parts, which each apply renews in time. See docs/network.md.
 tls:
   # Or `authority: managed`, which is made from a secret called authority.
   authority: { certificate: { file: ca.pem }, key: { secret: ca-key } }
@@ -268,7 +268,7 @@ tls:
   names: [db.shop.example]  # optional; by which clients call the database, besides the servers' addresses
   lifetime: 90 days         # optional; no longer than that
 
-# Optional. Closes the cluster's ports to all but its servers and these. See docs/firewall.md.
+# Optional. Closes the cluster's ports to all but its servers and these. See docs/network.md.
 firewall:
   clients: [198.51.100.0/24]    # who may connect to the database
   monitoring: [10.0.9.5]        # optional; who may ask Patroni and HAProxy's statistics
@@ -353,9 +353,9 @@ services:
 
 # Optional. How careful a change of the running cluster is.
 rollout:
-  maxLag: 1MiB                 # optional; how far behind a healthy copy may be
+  maxLag: 1MiB                 # optional; how far behind a healthy replica may be
   stepTimeout: 10m             # optional; the limit of one step's wait
   preferredLeader: postgres-1  # optional; who should lead when all is done
   # Optional. How soon another member takes over from a leader that falls silent: fast, balanced or calm.
-  # docs/runbook.md has the risk of each. Without it, Patroni's times stay as they are.
+  # docs/changes.md has the risk of each. Without it, Patroni's times stay as they are.
   recovery: balanced

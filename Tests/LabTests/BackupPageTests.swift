@@ -3,7 +3,7 @@ import TestProcesses
 import Testing
 
 extension LabTests {
-    /// docs/backups.md is read at 3 a.m., too: each of its commands is typed here. Times, addresses and
+    /// Each command of docs/backups.md and docs/restore.md is typed here. Times, addresses and
     /// names come from what earlier ones print, as a person takes them from there.
     @Suite(.serialized) struct BackupPageTests {
         private static let moment = "2026-12-22T14:03:11Z"
@@ -34,7 +34,7 @@ extension LabTests {
             defer { _ = try? Lab.lab("reset", "three") }
             let manifest = try Self.shop()
             try Matriarch.apply(manifest)
-            let page = try Page("backups", for: manifest)
+            let page = try Page("backups", "restore", for: manifest)
             try sql("CREATE TABLE film (id int PRIMARY KEY, title text)")
             try sql("INSERT INTO film SELECT i, 'film ' || i FROM generate_series(1, 1000) i")
             try getBackTable(page)

@@ -12,7 +12,7 @@ final class Page {
 
     /// Lines of code that belong together.
     private let blocks: [String]
-    /// What the program answers, after `>`.
+    /// What the program answers, “in such marks”.
     private let quotes: [String]
     /// Matriarch's, in the page's order: in lines of code, and between backticks.
     let commands: [String]
@@ -21,15 +21,16 @@ final class Page {
     /// What `cluster.yaml` stands for.
     let manifest: String
 
-    init(_ name: String, for manifest: Manifest) throws {
-        let text = try String(
-            contentsOf: Repository.root.appending(path: "docs/\(name).md"), encoding: .utf8)
+    init(_ names: String..., for manifest: Manifest) throws {
+        let text = try names.map {
+            try String(
+                contentsOf: Repository.root.appending(path: "docs/\($0).md"), encoding: .utf8)
+        }
+        .joined(separator: "\n")
         self.manifest = try manifest.write()
         blocks = text.components(separatedBy: "\n\n").filter { $0.hasPrefix("    ") }
             .map { String($0.dropFirst(4)).replacing("\n    ", with: "\n") }
-        quotes = text.split(separator: "\n").filter { $0.hasPrefix("> ") }.map {
-            String($0.dropFirst(2))
-        }
+        quotes = text.matches(of: /“([^”]*)”/).map { String($0.1) }
         commands = text.split(separator: "\n").flatMap { line in
             if line.hasPrefix("    matriarch ") {
                 // What is said of it comes after some blanks.
@@ -57,16 +58,12 @@ final class Page {
         acting.contains(String(command.split(separator: " ")[1]))
     }
 
-    /// The sentence of `status` that the page quotes with these words in it, for any member, server, time and
-    /// amount.
+    /// The sentence of `status` that the page quotes with these words in it.
     func answer(_ words: String) throws -> Regex<AnyRegexOutput> {
         let quote = try #require(
             quotes.first { $0.contains(words) }, "the page does not quote «\(words)»")
-        var isUnit = false
         let pattern = quote.split(separator: " ").map { word in
-            let isVaried = isUnit || word.contains(where: \.isNumber)
-            isUnit = Double(word) != nil
-            return isVaried ? #"\S+"# : NSRegularExpression.escapedPattern(for: String(word))
+            word == "…" ? #"[\s\S]+?"# : NSRegularExpression.escapedPattern(for: String(word))
         }
         return try Regex(pattern.joined(separator: #"\s+"#))
     }

@@ -13,13 +13,13 @@ extension ServerFault {
         ServerFault(
             name: "another replica's server loses power", victim: .secondReplica,
             strike: lab("kill"), cure: lab("start"), statuses: [4], says: ["SERVER"],
-            refusal: "SERVER could not be looked at", isImpatient: true,
-            outcome: "stopped; 3 while it is off: SERVER could not be looked at"),
+            refusal: "SERVER could not be checked", isImpatient: true,
+            outcome: "stopped; 3 while it is off: SERVER could not be checked"),
         ServerFault(
             name: "the leader's server loses power", victim: .leader,
             strike: lab("kill"), cure: lab("start"), statuses: [4], says: ["SERVER"],
-            refusal: "SERVER could not be looked at", isSynchronous: true, isImpatient: true,
-            outcome: "stopped; 3 while it is off: SERVER could not be looked at"),
+            refusal: "SERVER could not be checked", isSynchronous: true, isImpatient: true,
+            outcome: "stopped; 3 while it is off: SERVER could not be checked"),
         ServerFault(
             name: "the leader's server loses power in the switchover", victim: .leader,
             moment: .act("switch over to"), strike: lab("kill"), cure: lab("start"),
@@ -37,8 +37,8 @@ extension ServerFault {
             name: "cut between us and a node, until the apply gave up", victim: .firstReplica,
             strike: lab("cut"), cure: lab("uncut"), statuses: [4],
             says: ["SERVER", "not done within 40s"],
-            refusal: "SERVER could not be looked at", isImpatient: true,
-            outcome: "stopped; 3 while it is cut: SERVER could not be looked at"),
+            refusal: "SERVER could not be checked", isImpatient: true,
+            outcome: "stopped; 3 while it is cut: SERVER could not be checked"),
         ServerFault(
             name: "cut between us and a node, healed after 10 s", victim: .firstReplica,
             strike: lab("cut"), cure: lab("uncut"), lasts: 10, statuses: [0],
@@ -62,7 +62,7 @@ extension ServerFault {
             name: "sshd accepts and says nothing", victim: .firstReplica, moment: nil,
             strike: lab("hang-ssh"), cure: lab("unhang-ssh"), statuses: [3],
             says: ["the port is open, but no SSH greeting or key came"],
-            refusal: "SERVER could not be looked at", isHarmless: true,
+            refusal: "SERVER could not be checked", isHarmless: true,
             outcome: "the port is open, but no SSH greeting or key came"),
         ServerFault(
             name: "sshd freezes with our sessions in the middle", victim: .firstReplica,

@@ -326,7 +326,7 @@ extension LabTests {
             #expect(plan.status == 1, "\(plan.text)")
             let observe = try Matriarch.run("observe", try manifest.write())
             #expect(observe.status == 1)
-            #expect(observe.errors.contains("\(victim) could not be looked at"))
+            #expect(observe.errors.contains("\(victim) could not be checked"))
             #expect(observe.output.contains("\"postgres-"), "the others were not saved")
             let starts = try Lab.starts(leader)
             let newer = try manifest.replacing(Images.older, Images.newer)
@@ -337,7 +337,7 @@ extension LabTests {
             }
             let apply = try Matriarch.run("apply", try newer.write(), "--yes")
             #expect(apply.status == 3, "\(apply.text)")
-            #expect(apply.text.contains("could not be looked at"), "\(apply.text)")
+            #expect(apply.text.contains("could not be checked"), "\(apply.text)")
             #expect(try Lab.starts(leader) == starts)
         }
 

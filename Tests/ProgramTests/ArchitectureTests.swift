@@ -183,7 +183,7 @@ struct ArchitectureTests {
         let page = try #require(documents().first { $0.path == "docs/commands.md" }).text
         for match in program.matches(of: #/struct (\w+)Command\b/#) {
             #expect(program.contains("\(match.1)Command.self"), "\(match.1) is not registered")
-            #expect(page.contains("`\(match.1.lowercased())"), "\(match.1) is not on the page")
+            #expect(page.contains("\n## \(match.1.lowercased())"), "\(match.1) is not on the page")
         }
     }
 
@@ -219,7 +219,9 @@ struct ArchitectureTests {
                 .subpathsOfDirectory(atPath: Self.root.appending(path: folder).path)
                 .filter { $0.hasSuffix(".md") && !$0.contains("/.") }.map { "\(folder)/\($0)" }
         }
-        return try (["README.md", "ARCHITECTURE.md", "CHANGELOG.md"] + inFolders.sorted())
+        return try
+            (["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"]
+            + inFolders.sorted())
             .map { ($0, try String(contentsOf: Self.root.appending(path: $0), encoding: .utf8)) }
     }
 

@@ -361,8 +361,8 @@ struct ProgramTests {
         let outcome = try Program.run(
             "plan", try folder.write(manifest, to: "shop.yaml"), environment: secrets)
         #expect(outcome.status == 1)
-        #expect(outcome.errors == "matriarch: shop: not everything could be looked at: n-1\n")
-        #expect(outcome.output.contains("n-1 could not be looked at"))
+        #expect(outcome.errors == "matriarch: shop: not everything could be checked: n-1\n")
+        #expect(outcome.output.contains("n-1 could not be checked"))
         #expect(!outcome.output.contains("bootstrap"))
     }
 
@@ -432,7 +432,7 @@ struct ProgramTests {
         #expect(end["code"] == .int(3))
         let reasons = (end["reasons"]?.array ?? []).compactMap(\.string)
         #expect(reasons.count == 1 && reasons[0].hasPrefix("shop: refused, as "))
-        #expect(outcome.errors.contains("n-1 could not be looked at"))
+        #expect(outcome.errors.contains("n-1 could not be checked"))
     }
 
     @Test("the schema that the program prints must be the published one")

@@ -11,7 +11,7 @@
 #   environments   all three for the branch main only. Keep no copy of their secrets among those of the
 #                  repository: every branch can read these. A private repository needs a paid plan for them.
 #     database-look  no reviewers. Secret DATABASE_LOOK_KEY, variable DATABASE_LOOKOUT (user@host):
-#                    a key that can only look, and where. Matriarch's docs/look.md says how to make it.
+#                    a key that can only look, and where. Matriarch's docs/pipelines.md says how to make it.
 #     database-plan  no reviewers. Secret DATABASE_PLAN_KEY, variable DATABASE_LOOKOUT: a key that can
 #                    only ask for the plan of main. The same page has it.
 #     database       Secrets DATABASE_SSH_KEY and those that the manifest names. Required reviewers,

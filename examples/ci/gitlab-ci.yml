@@ -21,7 +21,7 @@
 #                          packaging/Dockerfile makes. It reaches the lookout and the servers.
 #   variables
 #     DATABASE_LOOK_KEY    type file, not protected, as merge requests get no protected ones. A key that
-#                          can only look: Matriarch's docs/look.md says how to make it
+#                          can only look: Matriarch's docs/pipelines.md says how to make it
 #     DATABASE_LOOKOUT     where it looks from: user@host
 #     COMMENT_TOKEN        masked. A project access token with the scope api and the role Reporter: with
 #                          a higher one it could merge

@@ -26,7 +26,7 @@ extension Oracle {
             note("S7: \(what) \(now - known) after it was told that its lock is lost", at: now)
         }
         if controller.blind.contains(node) {
-            note("S4: \(what) on \(node), which could not be looked at", at: now)
+            note("S4: \(what) on \(node), which could not be checked", at: now)
         }
     }
 
@@ -38,7 +38,7 @@ extension Oracle {
         let there = members(in: world)
         if there.count >= controller.staying.count {
             note(
-                "S4: \(member) is made while \(unseen) could not be looked at, and there are"
+                "S4: \(member) is made while \(unseen) could not be checked, and there are"
                     + " \(there.count) members already", at: world.now)
         }
     }

@@ -84,7 +84,7 @@ extension Oracle {
         if lives(lost, world),
             let unseen = actor.flatMap({ world.controllers[$0]?.blind.sorted().first })
         {
-            note("S4: \(what) while \(unseen) could not be looked at", at: world.now)
+            note("S4: \(what) while \(unseen) could not be checked", at: world.now)
         }
         judge(rest, without: name, what, world)
     }

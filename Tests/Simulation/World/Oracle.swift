@@ -203,7 +203,7 @@ struct Oracle: Sendable {
             // The rest is done to change a member or to be rid of it.
             if isRepair { note("S1: \(verb) \(member), which is a healthy copy", at: now) }
             if let unseen = actor.flatMap({ world.controllers[$0]?.blind.sorted().first }) {
-                note("S4: \(verb) \(member) while \(unseen) could not be looked at", at: now)
+                note("S4: \(verb) \(member) while \(unseen) could not be checked", at: now)
             }
         }
         if isPausedLong(world) { note("S9: \(verb) \(member) in a pause", at: now) }
