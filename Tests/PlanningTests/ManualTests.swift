@@ -29,6 +29,16 @@ struct ManualTests {
         }
     }
 
+    /// The lines of scenarios that begin so, without their remedies.
+    private static func said(_ starts: String...) throws -> Set<String> {
+        let lines = try texts(below: "Tests/PlanningTests/Golden", ".yaml")
+            .flatMap { $0.utf8.split(separator: 10) }
+            .filter { line in starts.contains { line.starts(with: "  \($0) ".utf8) } }
+            .compactMap { String($0)?.components(separatedBy: ". To do: ").first }
+        #expect(lines.count > 100)
+        return Set(lines)
+    }
+
     /// By the kinds that their headings name.
     private static func entries() throws -> [String: String] {
         var entries: [String: String] = [:]
@@ -48,16 +58,21 @@ struct ManualTests {
     @Test("whatever status says in a scenario stands in the runbook's entry for its kind")
     func causes() throws {
         let quotes = try Self.entries().mapValues(Self.quotes)
-        let lines = try Self.texts(below: "Tests/PlanningTests/Golden", ".yaml")
-            .flatMap { $0.utf8.split(separator: 10) }
-            .filter { $0.starts(with: "  warning ".utf8) || $0.starts(with: "  critical ".utf8) }
-            .compactMap { String($0) }
-        #expect(lines.count > 100)
-        for line in Set(lines) {
-            let cause = line.components(separatedBy: ". To do: ")[0]
-            let entry = quotes[String(line.split(separator: " ")[1])] ?? []
+        for cause in try Self.said("warning", "critical") {
+            let entry = quotes[String(cause.split(separator: " ")[1])] ?? []
             let isThere = entry.contains { Self.has(Data(cause.utf8), $0) }
             #expect(isThere, "\(cause)")
+        }
+    }
+
+    /// Of twenty messages drawn by chance, one search found ten.
+    @Test("whatever is in the way of a scenario's plan, and each of its notes, can be found")
+    func plans() throws {
+        let quotes = try ["docs/apply.md", "docs/runbook.md"].map(Self.text).flatMap(Self.quotes)
+        for line in try Self.said("blocked:", "note:") {
+            let bytes = Data(line.utf8)
+            let isThere = quotes.contains { Self.has(bytes, $0) }
+            #expect(isThere, "\(line)")
         }
     }
 
