@@ -61,8 +61,10 @@ class Source(unittest.TestCase):
         self.refuses("the repository could not be fetched", "first")
 
     def test_only_an_approvers_empty_commit_approves(self):
+        self.commit("eve", "first", "Approve: shop outdated")
         self.commit("ada", "first", "Approve: shop good")
         self.commit("eve", "first", "Approve: shop foreign")
         self.commit("ada", "other", "Approve: shop changing")
         said = self.type(f"cd state/source; sh {SCRIPT} fetch ~/origin main ''; sh {SCRIPT} commits ~/signers").splitlines()
         self.assertEqual([line.split()[:4] for line in said if line.startswith("approval")], [["approval", "ada", "shop", "good"]])
+        self.assertEqual(sum(line.startswith("note") for line in said), 2, said)

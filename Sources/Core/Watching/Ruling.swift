@@ -94,10 +94,11 @@ struct Hearing {
                 state: .approval,
                 sentence: "\(subject) waiting for approval\(cause). \(Approval.words(for: look))")
         } else if isWaiting {
+            let approver = grant.map { "approved by \($0.who), and " } ?? ""
             ruling = Ruling(
                 state: .window,
                 sentence:
-                    "\(subject) waiting for a window (\(order.policy.timeZone)): \(terms.windows.words)."
+                    "\(subject) \(approver)waiting for a window (\(order.policy.timeZone)): \(terms.windows.words)."
             )
         } else {
             return Ruling(

@@ -212,8 +212,10 @@ package final class Watcher: Sendable {
             state.applies =
                 state.applies.suffix(9) + [ApplyHistory.Entry(record: record)]
             state.sight.applies[end, default: 0] += 1
+            let ids = part.plan.steps.map(\.id.rawValue)
+            let steps = ids.count > 3 ? "\(ids.count) steps" : ids.joined(separator: ", ")
             state.outcome =
-                "Plan \(record.plan) of \(plural(record.stepCount, "step")): \(end)"
+                "Plan \(record.plan) (\(steps)): \(end)"
                 + (record.ending?.reason.map { ", as \($0)." } ?? ".")
         }
         return failure

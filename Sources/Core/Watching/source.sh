@@ -20,7 +20,7 @@ try() { # WHAT COMMAND…
     shift
     said=$("$@" 2>&1) && return
     # An address may have a password.
-    said=$(printf %s "$said" | sed 's,://[^/ ]*@,://,g' | head -n 2 | tr '\n' ' ')
+    said=$(printf %s "$said" | sed 's,://[^/ ]*@,://,g' | head -n 4 | tr '\n' ' ')
     printf 'problem %s\n' "$what${said:+: $said}"
     return 1
 }
@@ -45,6 +45,7 @@ newest() { # URL BRANCH
 
 fetch() { # URL BRANCH COMMITTERS
     signers=$3
+    command -v git >/dev/null || { echo 'problem git is not installed: --git needs 2.34 or later' && return; }
     try "no repository could be made" git init -q . || { rm -rf .git && return; }
     # Nobody else works here, so they are left of one that was killed.
     find .git -name '*.lock' -delete
@@ -58,19 +59,22 @@ fetch() { # URL BRANCH COMMITTERS
 
 # Only a commit that says nothing else, as it was made: whoever squashes or rebases signs others' words.
 commits() { # APPROVERS
-    signers=$1
+    signers=$1 approved=
+    # The newest first. A refusal is no news once its cluster has a later approval.
     own_git log -n 1000 --grep '^Approve: ' --format='%H %at %ct %s' refs/taken 2>/dev/null |
         awk -v since=$(($(date +%s) - 7 * 86400)) '$4 == "Approve:" && $3 > since { print $1, $2 == $3, $5, $6 }' |
         while read -r commit is_as_made cluster plan; do
             if [ "$is_as_made" != 1 ] || ! own_git diff --quiet "$commit^" "$commit" -- 2>/dev/null; then
-                printf 'note commit %.12s approves nothing, as it changes files, or was rebased\n' "$commit"
+                why='approves nothing, as it changes files, or was rebased'
             elif own_git verify-commit "$commit" 2>/dev/null; then
+                approved="$approved $cluster "
                 own_git log -1 --format='%cI %GS' "$commit" | {
                     read -r time who _ && printf 'approval %s %s %s %s\n' "$who" "$cluster" "$plan" "$time"
                 }
             else
-                printf 'note commit %.12s is not signed by one of the approvers\n' "$commit"
+                why='is not signed by one of the approvers'
             fi
+            case $approved in *" $cluster "*) ;; *) printf 'note commit %.12s %s\n' "$commit" "$why" ;; esac
         done
 }
 

@@ -40,7 +40,8 @@ struct WatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Where it keeps its clone and its notes. Default: ~/.local/state/matriarch.",
+            "Where it keeps its clone and its notes. Default: systemd's STATE_DIRECTORY,"
+                + " else ~/.local/state/matriarch.",
             valueName: "folder"),
         completion: .directory)
     var state: String?

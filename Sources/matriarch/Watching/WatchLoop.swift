@@ -101,7 +101,8 @@ final class WatchLoop: Sendable {
             let text =
                 "matriarch watch"
                 + (new.isEmpty
-                    ? " reads all that it needs again" : ": " + new.joined(separator: "; "))
+                    ? " has no problem with its repository, policy or manifests any more"
+                    : ": " + new.joined(separator: "; "))
             guard
                 await notify(
                     .object(["state": .string("source"), "text": .string(text.safeForChat)]))
