@@ -27,7 +27,7 @@ package struct ApplyHistory: Equatable, Sendable {
     ///   - answers: of each node that answered, its history's lines.
     ///   - running: the ids of the applies that hold locks.
     package init(_ answers: [NodeName: [UInt8]], running: Set<String> = []) {
-        var found: [[String?]: [NodeName: ApplyRecord]] = [:]
+        var found: [[String]: [NodeName: ApplyRecord]] = [:]
         var begun: [Command: Int] = [:]
         for (node, bytes) in answers.sorted(by: { $0.key < $1.key }) {
             for line in bytes.split(separator: UInt8(ascii: "\n")) {
@@ -41,14 +41,14 @@ package struct ApplyHistory: Equatable, Sendable {
                 }
                 // A node that tells of another beginning tells of another apply (S14).
                 let author = record.author
-                let start = [author.apply, author.actor, author.manifestDigest, record.startedAt]
+                let start = [
+                    record.startedAt, author.apply, author.actor ?? "", author.manifestDigest,
+                ]
                 if found[start]?[node]?.ending == nil { found[start, default: [:]][node] = record }
             }
         }
-        entries = found.values.compactMap { Entry($0, running: running) }.sorted {
-            let (left, right) = ($0.record, $1.record)
-            return (left.startedAt, left.author.apply) > (right.startedAt, right.author.apply)
-        }
+        entries = found.sorted { $1.key.lexicographicallyPrecedes($0.key) }
+            .compactMap { Entry($0.value, running: running) }
         // Of the same second the one that was written later.
         commands = commands.reversed().sorted { $0.record.startedAt > $1.record.startedAt }
     }
