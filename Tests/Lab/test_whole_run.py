@@ -13,7 +13,7 @@ import unittest
 
 SCRIPT = pathlib.Path(__file__).resolve().parent.parent.parent / "scripts/test"
 PARTS = ("scripts/deps", "scripts/run-tests", "scripts/with-lab", "Tests/Lab/lab",
-         "Tests/Staged/run", "bin/swift")
+         "Tests/Staged/run", "Tests/Manual/draw", "bin/swift")
 # Notes that it was called. Then it fails, or runs until it is ended, if it was told to.
 PART = """#!/bin/sh
 call="${0##*/} $*"
@@ -72,7 +72,7 @@ class WholeRun(unittest.TestCase):
         self.assertNotIn(STOP, calls, "with-lab ends the engine itself")
 
     def test_every_part_that_fails_ends_the_run_and_the_engine(self):
-        for part in ("swift build", "run-tests", "run all", "lab build", "with-lab"):
+        for part in ("swift build", "run-tests", "run all", "draw --check", "lab build", "with-lab"):
             with self.subTest(part):
                 (self.place / "calls").unlink(missing_ok=True)
                 status, last, calls = self.run_all(failing=part)
