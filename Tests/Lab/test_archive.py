@@ -854,7 +854,7 @@ class ArchiveTests(ArchiveCase):
         self.leader.answer("backup")
         program.unlink()
         lines, usual = min(os.cpu_count(), 10), os.nice(0)
-        self.assertIn(f"backup-push {lines} 8388608 {usual + 5}\n", asked.read_text())
+        self.assertIn(f"backup-push {lines} 8388608 {min(usual + 5, 19)}\n", asked.read_text())
 
     def test_one_backup_at_a_time_and_all_commits_on_demand(self):
         running = [self.leader.start("backup") for _ in range(2)]
