@@ -95,7 +95,7 @@ def main():
     kept = True
     for count in chosen.clusters:
         wall, cpu, peak, now, whole = measure(count)
-        holds = wall <= ROUND_BAR and now <= MEMORY_BARS.get(count, now)
+        holds = wall <= ROUND_BAR and peak <= MEMORY_BARS.get(count, peak)
         kept = kept and holds
         print(f"{count:4} clusters: {wall:.0f} s, of them {cpu:.1f} s of its own processor time;"
               f" {now / 2**20:.0f} MiB of its own, {peak / 2**20:.0f} MiB at most with its files; {whole} seen as healthy {verdict(holds)}")
