@@ -244,8 +244,8 @@ def troubles(team, applying, minutes):
         "a file is edited on a server": lambda n: team.server(n, "echo \\# >> /opt/lab/haproxy/haproxy.cfg; echo x: >> /opt/lab/compose.yaml"),
         "an sshd hangs": lambda n: for_a_while("hang-ssh", "unhang-ssh", n),
     }
-    hosts = [word for number in (1, 2, 3) for word in ("--host", f"172.30.0.1{number}")]
-    writer = subprocess.Popen([LAB / "writer.py", *hosts, "--port", "5000", "--verify", "172.30.0.11:5000"],
+    hosts = "172.30.0.11,172.30.0.12,172.30.0.13"
+    writer = subprocess.Popen([LAB / "writer.py", "--host", hosts, "--port", "5000", "--verify", "172.30.0.11:5000"],
                               env=team.environment, stdout=subprocess.PIPE, text=True)
     end, count = time.monotonic() + minutes * 60, 0
     try:
