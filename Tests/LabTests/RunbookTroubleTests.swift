@@ -61,6 +61,9 @@ extension LabTests {
                 try page.type(command, ["postgres-1": leader])
             }
             try Lab.lab("fault", "free-disk", node)
+            // As the page says: a member of etcd may have stopped, too.
+            try Lab.until("all stream") { try Lab.isHealthy(members: 3) }
+            try Matriarch.apply(manifest)
             try isHealthy(page)
             try Matriarch.expectNoChanges(manifest)
         }
