@@ -53,8 +53,6 @@ class OwnTimelineTests(unittest.TestCase):
         assert parted.archive("flush") == (0, "", "")
         for member in cls.members.values():
             member.stop_server()
-        # As it is now: each test that leads sends timelines of its own.
-        shutil.copytree(cls.store.objects / "shop", cls.store.objects / "untouched")
 
     @staticmethod
     def until(member, question, answer):
@@ -64,11 +62,15 @@ class OwnTimelineTests(unittest.TestCase):
             time.sleep(0.1)
         raise RuntimeError(f"{question} is not {answer}")
 
-    def copy(self, name):
-        """A member of its own with that data."""
+    def copy(self, name, beside=None):
+        """A member of its own with that data, and with the store as it was: another test's timelines would
+        be in its way, where the store answers too late."""
         member = Member(self.folder, f"{name}{len(list(self.folder.iterdir()))}", self.store.port)
         subprocess.run(["cp", "-a", self.members[name].data, member.data], **OWNER, check=True)
         member.archive_by_itself()
+        if not beside:
+            shutil.copytree(self.store.objects / "shop", self.store.objects / member.folder.name)
+        member.set(WALG_S3_PREFIX=f"s3://bucket/{(beside or member).folder.name}")
         return member
 
     def tell(self, member):
@@ -120,7 +122,7 @@ class OwnTimelineTests(unittest.TestCase):
         self.assertEqual(self.lead(kept), {"of leads"})
         self.assertEqual(self.program(kept, "own_timeline", "check", *chosen).returncode, 0)
 
-        follows = self.copy("follows")
+        follows = self.copy("follows", beside=kept)
         with open(follows.data / "postgresql.auto.conf", "a", encoding="utf-8") as file:
             file.write(f"primary_conninfo = 'host={kept.folder} user=postgres'\n")
         follows.run_server()
@@ -152,7 +154,7 @@ class OwnTimelineTests(unittest.TestCase):
     def test_it_takes_no_number_that_a_silent_store_has(self):
         # As where the data of `parted` could not be read, or is set aside already.
         kept = self.copy("kept")
-        kept.set(AWS_ENDPOINT=self.nowhere, WALG_S3_PREFIX="s3://bucket/untouched")
+        kept.set(AWS_ENDPOINT=self.nowhere)
         self.begin(kept, newest="1")
         kept.set(AWS_ENDPOINT=f"http://127.0.0.1:{self.store.port}")
         self.assertEqual(self.lead(kept), {"of leads"})
