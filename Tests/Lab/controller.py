@@ -154,8 +154,9 @@ class Team:
 
     def is_calm(self):
         """An hour of troubles moves the lead so often that this alone is red."""
-        red = re.findall(r'(?m)^matriarch_concern\{.*kind="(\w+)".* 2$', get("/metrics"))
-        return state() == ["matches"] and set(red) <= {"lead"}
+        metrics = get("/metrics")
+        red = re.findall(r'(?m)^matriarch_concern\{.*kind="(\w+)".* 2$', metrics)
+        return state() == ["matches"] and ('matriarch_healthy{cluster="lab"} 1' in metrics or red == ["lead"])
 
 
 def page(team):
