@@ -35,8 +35,9 @@ import Testing
         #expect(json["verdict"]?.string == level.rawValue)
         #expect(plan.json["summary"]?["verdict"]?.string == level.rawValue)
         let metrics = ClusterStatus.metrics([status])
-        // The leader may be on a server that did not answer.
-        let tellsOfLeader = status.leader != nil || look.unseen.isEmpty
+        // The leader may be a member that did not answer, or on such a server.
+        let tellsOfLeader =
+            !look.health.leaders.isEmpty || look.unseen.isEmpty && plan.health == .down
         let hasLeader = "has_leader{cluster=\"crm\"} \(status.takesWrites ? 1 : 0)\n"
         #expect(metrics.contains(hasLeader) == tellsOfLeader)
         for found in causes {

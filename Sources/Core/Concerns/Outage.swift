@@ -31,8 +31,8 @@ extension Concerns {
         return true
     }
 
-    /// The leader may be where nobody could look. Who answers knows when the lead is free, and HAProxy whether it
-    /// reaches anybody who leads.
+    /// The leader may be where nobody could look, or too busy to answer in time. Who answers knows when the lead
+    /// is free, and HAProxy whether it reaches anybody who leads.
     private func nobodyLeads() {
         let election =
             "wait half a minute, as Patroni elects a leader by itself. If nobody leads then:"
@@ -46,7 +46,13 @@ extension Concerns {
                 remedy: "start it: matriarch start")
             return
         }
+        let isFree = observed.members.values.contains { $0.value?.isClusterUnlocked == true }
+        let reached = waysIn.flatMap { way in
+            way.nodes.compactMap { answer(of: way, on: $0).flatMap(type(of: way).leaders) }
+        }
         guard !situation.unknownNodes.isEmpty else {
+            let silent = situation.live.keys.filter { health[$0].isSilent }
+            if !isFree, reached.joined().contains(where: silent.contains) { return }
             // What does not run has a step.
             let isUp = situation.topology.members.allSatisfy {
                 situation.container(of: $0.name)?.state == .running
@@ -54,9 +60,7 @@ extension Concerns {
             tellOutage(health.unsettled ?? "no member leads", remedy: isUp ? election : nil)
             return
         }
-        let isFree = observed.members.values.contains { $0.value?.isClusterUnlocked == true }
-        let answers = waysIn.flatMap { way in way.nodes.compactMap { leads(way, on: $0) } }
-        guard isFree || !answers.isEmpty && !answers.contains(true) else { return }
+        guard isFree || !reached.isEmpty && reached.joined().isEmpty else { return }
         tellOutage("\(situation.unseen), and no other member leads", remedy: election)
     }
 
@@ -165,10 +169,12 @@ extension Concerns {
 
     /// Whether clients get to a leader there; `nil`: it does not say.
     private func leads(_ way: any Component, on node: NodeName) -> Bool? {
-        guard !isSomebodysOwn(ContainerAddress(way.service, on: node)) else { return nil }
-        return observed.components[way.service]?[node]?.value.map {
-            way.trouble($0, on: node) == nil
-        }
+        answer(of: way, on: node).map { way.trouble($0, on: node) == nil }
+    }
+
+    private func answer(of way: any Component, on node: NodeName) -> JSONValue? {
+        isSomebodysOwn(ContainerAddress(way.service, on: node))
+            ? nil : observed.components[way.service]?[node]?.value
     }
 
     private func lacksWayIn() -> Bool {
@@ -192,5 +198,12 @@ extension Concerns {
             }
         case .unknown: false
         }
+    }
+}
+
+extension Look {
+    /// No member says that it leads, and one that is silent or out of reach may do so.
+    var mayHideLeader: Bool {
+        health.leaders.isEmpty && (!unseen.isEmpty || plan.health == .degraded)
     }
 }

@@ -140,6 +140,8 @@ package protocol Component: DeclaredPart {
     func isRefused(_ answer: JSONValue) -> Bool
     /// For status: what clients get through it, by its answer.
     static func words(_ answer: JSONValue) -> String?
+    /// Whom it takes for the leader, by its answer; `nil`: it does not choose among members.
+    static func leaders(_ answer: JSONValue) -> [MemberName]?
     /// Whether it knows this leader and has yet to find it.
     static func seeks(_ leader: MemberName, _ answer: JSONValue) -> Bool
     /// Members of Postgres that its file on a server lists.
@@ -159,6 +161,7 @@ extension Component {
     package func pool(from node: NodeName, _ nodes: [NodeName: Node]) -> Endpoint? { nil }
     package func isRefused(_ answer: JSONValue) -> Bool { false }
     package static func words(_ answer: JSONValue) -> String? { nil }
+    package static func leaders(_ answer: JSONValue) -> [MemberName]? { nil }
     package static func seeks(_ leader: MemberName, _ answer: JSONValue) -> Bool { false }
     package static func members(listedIn files: [String: ObservedFile]) -> Set<ListedMember> { [] }
 

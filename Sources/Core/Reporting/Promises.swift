@@ -122,7 +122,8 @@ extension Look {
         let name = "one member leads, and all name it"
         guard let leader = health.leader, health.unsettled == nil else {
             return Promise(
-                name, health.leaders.count > 1 || unseen.isEmpty ? .broken : .unknown,
+                name,
+                health.leaders.count > 1 || unseen.isEmpty && !mayHideLeader ? .broken : .unknown,
                 whyNobodyLeads, remedy: "see matriarch status")
         }
         let others = observed.views.compactMapValues(\.value).filter { $1.leaders != [leader] }

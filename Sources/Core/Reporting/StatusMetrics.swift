@@ -65,8 +65,7 @@ extension ClusterStatus {
             $0.leader == nil ? [] : one($0.health.isPaused ? 1 : 0)
         },
         Family("has_leader", "1 where a member takes writes.") {
-            // The leader may be on the server that did not answer.
-            $0.leader == nil && !$0.look.unseen.isEmpty ? [] : one($0.takesWrites ? 1 : 0)
+            $0.look.mayHideLeader ? [] : one($0.takesWrites ? 1 : 0)
         },
         Family("lead_changes", "How often the lead moved within the last three hours.") {
             one($0.observed.recentMoves.map { Int64($0) })

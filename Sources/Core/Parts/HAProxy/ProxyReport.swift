@@ -16,6 +16,10 @@ extension HAProxy {
         ProxyServer.list(answer).up("pg_write").isEmpty ? "has no server to write to" : nil
     }
 
+    package static func leaders(_ answer: JSONValue) -> [MemberName]? {
+        ProxyServer.list(answer).up("pg_write").map { MemberName($0) }
+    }
+
     package static func seeks(_ leader: MemberName, _ answer: JSONValue) -> Bool {
         let servers = ProxyServer.list(answer)
         return servers.up("pg_write").isEmpty
@@ -26,9 +30,11 @@ extension HAProxy {
         look.observed.haproxy.sorted { $0.key < $1.key }.compactMap { node, reading in
             guard !look.isSomebodysOwn(ContainerAddress(service, on: node)) else { return nil }
             let servers = reading.value?.up("pg_write")
+            let isUnknown = servers == nil || look.mayHideLeader && servers?.count == 1
             return Promise(
                 "HAProxy on \(node) writes to the leader",
-                servers.map { $0 == [look.leader?.rawValue] ? .holds : .broken } ?? .unknown,
+                isUnknown
+                    ? .unknown : servers == look.leader.map { [$0.rawValue] } ? .holds : .broken,
                 servers.map(Self.text) ?? reading.reason ?? "it did not answer",
                 remedy: "see why: matriarch logs haproxy@\(node)")
         }

@@ -2,7 +2,7 @@
 applied: { postgres: { replicas: 0, members: null } }
 seen: { postgres-1: { postgres: {} } }
 ---
-seen: { postgres-1: connection refused, configuration: connection refused }
+seen: { postgres-1: connection refused, configuration: connection refused, haproxy: { postgres-1: DOWN } }
 plan: |
   [] -> #1 restart:postgres-1, outage, hazard outage, Patroni does not answer: connection refused
   alarm: nobody can write, as no member says that it leads

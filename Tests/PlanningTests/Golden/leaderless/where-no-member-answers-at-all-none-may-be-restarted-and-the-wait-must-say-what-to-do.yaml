@@ -4,7 +4,6 @@ plan: |
   [] -> #1 restart:postgres-1, replicaRestart, Patroni does not answer: timed out
   [] -> #2 restart:postgres-2, replicaRestart, Patroni does not answer: timed out
   [] -> #3 restart:postgres-3, replicaRestart, Patroni does not answer: timed out
-  alarm: nobody can write, as no member says that it leads
 details: |
   restart:postgres-1
     does container restart node=node-1 role=postgres service=postgres-1

@@ -1,5 +1,5 @@
 from: bases/members-have-lost-etcd
-seen: { postgres-3: refused }
+seen: { postgres-3: refused, haproxy: { postgres-1: DOWN, postgres-2: DOWN, postgres-3: DOWN } }
 plan: |
   [] -> #1 restart:postgres-2, dataLoss, hazard data-loss, nobody leads, and its data is the newest that is known; postgres-3 may have rows that it lacks
   [1] -> #2 restart:postgres-1, replicaRestart, it follows postgres-2
