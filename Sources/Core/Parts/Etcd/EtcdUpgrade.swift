@@ -43,7 +43,8 @@ struct EtcdUpgrade: Stage {
                 "First give etcd the image v\(series).\(patch) or a later \(series), and apply. Then"
                 + " give it this image. Straight from an older \(series), \(reason)."
         } else if new.minor < old.minor, !running.contains(where: { $0.minor < old.minor }) {
-            expected = "etcd 3.\(old.minor) or later, as its data is of that version"
+            expected =
+                "an image of 3.\(old.minor) or later, as its data is of that version, not \(new)"
             remedy =
                 "Keep the image. To go back: etcdctl downgrade enable 3.\(new.minor), give one member"
                 + " the older image by hand, and apply."
