@@ -1,4 +1,5 @@
 import CCrypto
+import Synchronization
 
 /// Digests and random bytes of the system's libcrypto. Everything but `randomBytes` is pure.
 package enum Digest {
@@ -42,11 +43,17 @@ package enum Digest {
     ) -> [UInt8] {
         let password = password.map { CChar(bitPattern: $0) }
         let salt = Array(salt)
-        return unsafe bytes(32) { output in
-            unsafe EVP_PBE_scrypt(
-                password, password.count, salt, salt.count, cost, 8, 1, 32 << 20, output, 32) == 1
+        return oneScrypt.withLock { _ in
+            unsafe bytes(32) { output in
+                unsafe EVP_PBE_scrypt(
+                    password, password.count, salt, salt.count, cost, 8, 1, 32 << 20, output, 32)
+                    == 1
+            }
         }
     }
+
+    /// Plans that are made side by side would each take its memory.
+    private static let oneScrypt = Mutex(())
 
     /// PBKDF2 with HMAC-SHA-256: 32 bytes. SCRAM prescribes it.
     package static func pbkdf2(

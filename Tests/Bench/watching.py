@@ -2,13 +2,16 @@
 """One controller for many clusters: its memory, and what a round takes.
 
 The lab has one cluster. So each manifest has a name of its own, and reaches the same servers by other names.
-Each look is a whole one. Its plan is blocked, as the members have another cluster's name.
+Each look is a whole one. Its plan is blocked, as the members have another cluster's name. Only the last
+manifest is the lab's own, with another image: a plan with steps takes most memory.
 """
 
 import argparse
+import contextlib
 import os
 import re
 import shutil
+import signal
 import subprocess
 import sys
 import time
@@ -34,17 +37,19 @@ def fleet(count):
     names = []
     with open(f"{lab.STATE}/known_hosts") as file:
         known = file.read().splitlines()
-    for number in range(count):
-        own = text.replace("\nname: lab\n", f"\nname: lab-{number}\n").replace(f"{lab.STATE}/known_hosts", f"{folder}/keys-{number}")
+    for number in range(count - 1):
+        own = text.replace("\nname: lab\n", f"\nname: cluster-{number}\n").replace(f"{lab.STATE}/known_hosts", f"{folder}/keys-{number}")
         keys = []
         for node, address in lab.NODES.items():
-            name = f"{node}.lab-{number}.test"
+            name = f"{node}.cluster-{number}.test"
             own = own.replace(f"address: {address}", f"address: {name}\n    privateAddress: {address}")
             names.append(f"{address} {name}\n")
             keys += [f"{name} {line.split(None, 1)[1]}\n" for line in known if address in line.split()[0].split(",")]
-        for name, content in (f"lab-{number}.yaml", own), (f"keys-{number}", "".join(keys)):
+        for name, content in (f"cluster-{number}.yaml", own), (f"keys-{number}", "".join(keys)):
             with open(f"{folder}/{name}", "w") as file:
                 file.write(content)
+    with open(f"{folder}/lab.yaml", "w") as file:
+        file.write(text.replace(*lab.IMAGES))
     with open(f"{folder}/hosts", "w") as file:
         file.write("127.0.0.1 localhost\n" + "".join(names))
     return folder
@@ -59,18 +64,46 @@ def counted(pattern):
         return 0
 
 
-def measure(count):
+@contextlib.contextmanager
+def memory_limit(size):
+    """A cgroup as a container or systemd's MemoryMax makes it: the file by which a process joins."""
+    group, settings = "/sys/fs/cgroup/memory/matriarch-bench", {"limit_in_bytes": size, "swappiness": 0}
+    if not os.path.isdir(os.path.dirname(group)):
+        group, settings = "/sys/fs/cgroup/matriarch-bench", {"max": size, "swap.max": 0}
+    os.makedirs(group, exist_ok=True)
+    try:
+        for name, value in settings.items():
+            with open(f"{group}/memory.{name}", "w") as file:
+                file.write(str(value))
+        yield f"{group}/cgroup.procs"
+    finally:
+        os.rmdir(group)
+
+
+def uncached(folder):
+    """A copy of the program. Its pages count for the group that reads them first."""
+    program = shutil.copy(lab.PROGRAM, folder)
+    with open(program, "rb") as file:
+        os.fsync(file)
+        os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+    return program
+
+
+def measure(count, group):
     folder = fleet(count)
     with open(f"{folder}/policy", "w") as file:
         file.write("apiVersion: matriarch/v1\nkind: Policy\nevery: 1h\n")
-    words = [lab.PROGRAM, "watch", folder, "--listen", PLACE, "--state", f"{folder}/state", "--policy", f"{folder}/policy"]
+    words = [uncached(folder), "watch", folder, "--listen", PLACE, "--state", f"{folder}/state", "--policy", f"{folder}/policy"]
     start = time.monotonic()
     with open(f"{folder}/log", "w") as log:
         process = subprocess.Popen(
-            ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts; exec "$@"', f"{folder}/hosts", *words],
+            ["unshare", "--mount", "sh", "-ec", f'mount --bind "$0" /etc/hosts; echo $$ >{group}; exec "$@"',
+             f"{folder}/hosts", *words],
             env=dict(os.environ, **lab.secrets()), stdout=log, stderr=log)
     try:
         while counted("watch_look_timestamp_seconds{") < count:
+            if process.poll() == -signal.SIGKILL:
+                return None
             if process.poll() is not None or time.monotonic() - start > 60 + 3 * count:
                 raise BenchError(f"not all clusters were looked at; see {folder}/log")
             time.sleep(count / 60)
@@ -78,8 +111,8 @@ def measure(count):
         with open(f"/proc/{process.pid}/stat") as file:
             cpu = sum(map(int, file.read().split()[13:15])) / os.sysconf("SC_CLK_TCK")
         with open(f"/proc/{process.pid}/status") as file:
-            peak, now = (int(size) << 10 for size in re.findall(r"(?:VmHWM|RssAnon):\s+(\d+)", file.read()))
-        return wall, cpu, peak, now, counted("healthy{.* 1$")
+            peak, now = (round(int(size) / 1024) for size in re.findall(r"(?:VmHWM|RssAnon):\s+(\d+)", file.read()))
+        return wall, cpu, now, peak, counted("healthy{.* 1$")
     finally:
         process.terminate()
         process.wait()
@@ -94,11 +127,14 @@ def main():
     print("A round of matriarch watch; the servers share the two cores with it")
     kept = True
     for count in chosen.clusters:
-        wall, cpu, peak, now, whole = measure(count)
-        holds = wall <= ROUND_BAR and peak <= MEMORY_BARS.get(count, peak)
+        limit = MEMORY_BARS.get(count, 1 << 30)
+        with memory_limit(limit) as group:
+            figures = measure(count, group)
+        holds = figures is not None and figures[0] <= ROUND_BAR
         kept = kept and holds
-        print(f"{count:4} clusters: {wall:.0f} s, of them {cpu:.1f} s of its own processor time;"
-              f" {now / 2**20:.0f} MiB of its own, {peak / 2**20:.0f} MiB at most with its files; {whole} seen as healthy {verdict(holds)}")
+        told = "{:.0f} s, of them {:.1f} s of its own processor time; {} MiB of its own, {} MiB at most with its files;" \
+            " {} seen as healthy".format(*figures) if figures else "killed"
+        print(f"{count:4} clusters under a limit of {limit >> 20} MiB: {told} {verdict(holds)}")
     return 1 if chosen.enforce and not kept else 0
 
 

@@ -1,5 +1,6 @@
 import Adapters
 import ArgumentParser
+import CShims
 import Core
 
 struct WatchCommand: AsyncParsableCommand {
@@ -57,6 +58,7 @@ struct WatchCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        matriarch_keep_heap_small()
         let loop = try await WatchLoop(WatchSource(self))
         if let place = listen.flatMap({ Endpoint(written: $0) }) {
             do throws(NoAnswer) {

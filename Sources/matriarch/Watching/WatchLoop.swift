@@ -5,8 +5,11 @@ import Synchronization
 
 /// Begins a round for each cluster that is not in one. So a long apply, or a server that is down, holds up no other.
 final class WatchLoop: Sendable {
-    /// Looks at the same time; and applies and proofs.
-    private static let mostLooks = 8, mostActs = 4
+    /// Two looks keep a small machine busy, and each takes memory. One that is slow waits for a server, and makes
+    /// room for another.
+    private static let mostQuickLooks = 2, mostLooks = 8
+    /// Applies and proofs at the same time.
+    private static let mostActs = 4
 
     private struct State {
         var source: WatchSource
@@ -14,6 +17,8 @@ final class WatchLoop: Sendable {
         /// Whose round is to come, and whose has not ended.
         var waiting: [ClusterName] = []
         var visited: Set<ClusterName> = []
+        /// Whose round has just begun.
+        var quick: Set<ClusterName> = []
         var proving: Set<ClusterName> = []
         var acting: Set<ClusterName> = []
         /// By what has it.
@@ -28,6 +33,11 @@ final class WatchLoop: Sendable {
         var movedAt = ContinuousClock.now
         var isWanted = false
         var isStopping = false
+
+        /// When a look counts as slow: sooner where all would not begin within four minutes otherwise.
+        var quickLook: Duration {
+            min(.milliseconds(1500), .seconds(240 * mostQuickLooks) / max(1, watchers.count))
+        }
     }
 
     private let state: Mutex<State>
@@ -133,12 +143,14 @@ final class WatchLoop: Sendable {
         state.withLock { state in
             var next: [(WatchSource.Cluster, Watcher)] = []
             while !state.isStopping, !state.waiting.isEmpty,
+                state.quick.count < Self.mostQuickLooks,
                 state.visited.subtracting(state.acting).count < Self.mostLooks
             {
                 let name = state.waiting.removeFirst()
                 guard let cluster = state.source.clusters[name], let watcher = state.watchers[name]
                 else { continue }
                 state.visited.insert(name)
+                state.quick.insert(name)
                 state.movedAt = .now
                 next.append((cluster, watcher))
             }
@@ -148,8 +160,15 @@ final class WatchLoop: Sendable {
 
     private func visit(_ cluster: WatchSource.Cluster, _ watcher: Watcher) async {
         let desired = cluster.entry.desired
+        let makingRoom = Task {
+            try? await Task.sleep(for: state.withLock { $0.quickLook })
+            state.withLock { _ = $0.quick.remove(desired.name) }
+            wake.yield()
+        }
         let isProofDue = await WatchedServers.round(
             of: watcher, cluster, in: state.withLock { $0.source.folder }, self)
+        makingRoom.cancel()
+        await makingRoom.value
         let proves = state.withLock { state in
             state.visited.remove(desired.name)
             if state.acting.remove(desired.name) != nil,
