@@ -95,7 +95,7 @@ struct MonitoringTests {
             if: program("promtool") != nil && program("amtool") != nil,
             "make test-deps gets them"),
         arguments: [
-            ["promtool", "check", "rules", "alerts.yml"],
+            ["promtool", "check", "rules", "alerts.yml", "../controller/alerts.yml"],
             ["promtool", "test", "rules", "alerts.test.yml"],
             ["amtool", "check-config", "alertmanager.yml"],
         ])
