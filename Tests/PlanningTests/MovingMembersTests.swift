@@ -88,10 +88,10 @@ import Testing
         world.desired.nodes.append(Node(name: "node-2", address: "10.0.0.12"))
         world.observed.nodes["node-2"] = Observed(empty: world.desired.nodes).nodes["node-2"]
         let told = try world.plan().steps.compactMap { step -> [String]? in
-            guard case .container(.reload(let elsewhere), _, .component) = step.action else {
+            guard case .container(.reload(let formerPlaces), _, .component) = step.action else {
                 return nil
             }
-            return elsewhere.map(\.endpoint)
+            return formerPlaces.map(\.endpoint)
         }
         #expect(told == [["postgres-1:5432"], []])
     }

@@ -18,7 +18,7 @@ package struct Topology: Hashable, Sendable {
     package var withStartInterval: Set<NodeName> = []
     var encryption = Encryption()
     /// Members that clients find elsewhere than declared at a moment of a plan, those that leave too.
-    var elsewhere: [ListedMember] = []
+    var formerPlaces: [ListedMember] = []
     /// The volume, or the path on the node, with the data of an etcd or Postgres member.
     package func dataSource(of service: ServiceName) -> VolumeMount.Source {
         dataSources[service] ?? .volume(service.rawValue)
@@ -31,9 +31,9 @@ package struct Topology: Hashable, Sendable {
 
 extension Topology {
     /// The same at the moment of a plan when these members are not where they are declared.
-    func with(elsewhere: [ListedMember]) -> Topology {
+    func with(formerPlaces: [ListedMember]) -> Topology {
         var topology = self
-        topology.elsewhere = elsewhere
+        topology.formerPlaces = formerPlaces
         return topology
     }
 
@@ -42,12 +42,12 @@ extension Topology {
         let nodes = Dictionary(
             desired.nodes.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
         let declared = members.map { member in
-            elsewhere.first { $0.name == member.name }
+            formerPlaces.first { $0.name == member.name }
                 ?? ListedMember(
                     member.name,
                     AdvertisedAddress(of: member, in: desired, node: nodes[member.node]))
         }
-        let others = elsewhere.filter { member($0.name) == nil }
+        let others = formerPlaces.filter { member($0.name) == nil }
         return others.isEmpty ? declared : (declared + others).sorted { $0.name < $1.name }
     }
 }

@@ -77,7 +77,7 @@ extension Facts {
             command = try .stopContainer(
                 try container(address).id, restarting: verb == .restart,
                 service: address.service, grace: grace, limit: grace + .seconds(60))
-        case .reload(let elsewhere): return try reload(address, elsewhere)
+        case .reload(let formerPlaces): return try reload(address, formerPlaces)
         case .limit:
             let container = try container(address)
             var limits = blueprint.spec(address)?.resources ?? Resources()
@@ -108,8 +108,10 @@ extension Facts {
         }
     }
 
-    private func reload(_ address: ContainerAddress, _ elsewhere: [ListedMember]) throws -> Effect {
-        let files = blueprint.loaded(by: address, elsewhere: elsewhere)
+    private func reload(_ address: ContainerAddress, _ formerPlaces: [ListedMember]) throws
+        -> Effect
+    {
+        let files = blueprint.loaded(by: address, formerPlaces: formerPlaces)
         guard !files.isEmpty else { throw MissingFact("\(address) has no configuration to load") }
         if blueprint.spec(address) != nil { _ = try container(address) }
         // One that is down reads its files when it starts. Its own has to run.

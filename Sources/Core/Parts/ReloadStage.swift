@@ -16,16 +16,16 @@ struct ReloadStage: Stage {
         var reloads: [StepID] = []
         for part in situation.desired.components.all {
             for address in part.addresses(in: situation.desired) {
-                let elsewhere = movingMembers.elsewhere(from: address.node)
+                let formerPlaces = movingMembers.formerPlaces(from: address.node)
                 // Somebody's own file may have the leader under another name.
-                if let leader, !elsewhere.contains(where: { $0.name == leader }) { continue }
-                let files = situation.blueprint.loaded(by: address, elsewhere: elsewhere)
+                if let leader, !formerPlaces.contains(where: { $0.name == leader }) { continue }
+                let files = situation.blueprint.loaded(by: address, formerPlaces: formerPlaces)
                 guard !files.isEmpty, runs(address),
-                    let cause = cause(part, files, at: address, elsewhere)
+                    let cause = cause(part, files, at: address, formerPlaces)
                 else { continue }
                 reloads.append(
                     reload(
-                        part, files, at: address, elsewhere, because: cause,
+                        part, files, at: address, formerPlaces, because: cause,
                         after: draft.prepared + draft.created + draft.lastTakenDown + draft.reloads,
                         limit: .seconds(120)))
             }
@@ -47,15 +47,15 @@ struct ReloadStage: Stage {
                 guard case .present(let container, let changes) = situation.standing(address),
                     changes.isEmpty, container.state.isStopped
                 else { continue }
-                let elsewhere = situation.movingMembers.elsewhere(from: address.node)
-                let files = situation.blueprint.loaded(by: address, elsewhere: elsewhere)
-                guard !files.isEmpty, !elsewhere.isEmpty else { continue }
+                let formerPlaces = situation.movingMembers.formerPlaces(from: address.node)
+                let files = situation.blueprint.loaded(by: address, formerPlaces: formerPlaces)
+                guard !files.isEmpty, !formerPlaces.isEmpty else { continue }
                 let start = ServiceStage(draft).start(
                     address, container, .component, after: draft.prepared,
                     done: .containerHealthy(address))
                 draft.reloads.append(
                     reload(
-                        component, files, at: address, elsewhere,
+                        component, files, at: address, formerPlaces,
                         because: .topology("members have not moved yet"), after: [start]))
             }
         }
@@ -67,7 +67,7 @@ struct ReloadStage: Stage {
             return component.done(at: address)
         }
         let movingMembers = situation.movingMembers.after(draft, keeping: situation.leaving)
-        return component.done(at: address, movingMembers.elsewhere(from: address.node))
+        return component.done(at: address, movingMembers.formerPlaces(from: address.node))
     }
 
     /// After which a component works that was started early.
@@ -86,7 +86,8 @@ struct ReloadStage: Stage {
 
     private func reload(
         _ part: any DeclaredPart, _ files: [FileSpec], at address: ContainerAddress,
-        _ elsewhere: [ListedMember], because cause: Cause, after: [StepID], limit: Duration? = nil
+        _ formerPlaces: [ListedMember], because cause: Cause, after: [StepID],
+        limit: Duration? = nil
     ) -> StepID {
         let count = (draft.told[address]?.count ?? 0) + 1
         let shown = draft.told[address] == nil ? situation.node(address.node)?.files : nil
@@ -94,15 +95,15 @@ struct ReloadStage: Stage {
         draft.told[address] = Draft.LoadedFiles(files: files, count: count)
         return draft.add(
             Self.name(address, count).rawValue,
-            .container(.reload(elsewhere: elsewhere), address, .component),
+            .container(.reload(formerPlaces: formerPlaces), address, .component),
             because: [cause] + changes.map { .topology($0) }
-                + elsewhere.map { member in
+                + formerPlaces.map { member in
                     let isPlain = situation.topology.encryption.plainMembers.contains(member.name)
                     return .topology(
                         "\(member.name) is still "
                             + (isPlain ? "without TLS" : "at \(member.endpoint)"))
                 },
-            after: after, done: part.done(at: address, elsewhere), limit: limit,
+            after: after, done: part.done(at: address, formerPlaces), limit: limit,
             contents: situation.contents(of: files))
     }
 
@@ -134,7 +135,7 @@ struct ReloadStage: Stage {
     /// they were placed.
     private func cause(
         _ part: any DeclaredPart, _ files: [FileSpec], at address: ContainerAddress,
-        _ elsewhere: [ListedMember]
+        _ formerPlaces: [ListedMember]
     ) -> Cause? {
         if let told = draft.told[address] {
             return told.files == files ? nil : .topology("members have moved")
@@ -146,7 +147,7 @@ struct ReloadStage: Stage {
         }
         let answer = situation.observed.components[address.service]?[address.node]?.value
         let outdated = answer.flatMap {
-            part.outdated($0, on: address.node, situation.topology.with(elsewhere: elsewhere))
+            part.outdated($0, on: address.node, situation.topology.with(formerPlaces: formerPlaces))
         }
         if let outdated { return .broken(outdated) }
         return LoadMark.isLeft(by: address, files, shown)
@@ -156,10 +157,10 @@ struct ReloadStage: Stage {
 
 extension DeclaredPart {
     fileprivate func done(
-        at address: ContainerAddress, _ elsewhere: [ListedMember] = []
+        at address: ContainerAddress, _ formerPlaces: [ListedMember] = []
     ) -> Condition {
         question != nil
-            ? .componentWorks(address, elsewhere: elsewhere)
+            ? .componentWorks(address, formerPlaces: formerPlaces)
             : self is any Component ? .containerHealthy(address) : .commandSucceeded
     }
 }

@@ -43,7 +43,7 @@ struct ServiceStage: Stage {
         for service in Self.ordered(situation.desired.services)
         where !lockedOut.contains(service.name) {
             let waits = service.dependsOn.flatMap { made[$0] ?? [] } + components + renewed
-            let replicas = service.dependsOn.map { StepID("add:\($0)") }
+            let replicas = service.dependsOn.map(MemberStage.addition)
                 .filter(draft.created.contains)
             for node in service.nodes {
                 let address = ContainerAddress(service.name, on: node)

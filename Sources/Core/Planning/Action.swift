@@ -35,7 +35,7 @@ package enum Action: Hashable, Sendable {
         case restart
         /// Replace its configuration after its own program checked that, then load it without dropping
         /// sessions. Clients are led to these members where they are by then, not where they are declared.
-        case reload(elsewhere: [ListedMember] = [])
+        case reload(formerPlaces: [ListedMember] = [])
         /// `docker update`: other limits while it runs.
         case limit
         /// Stop and remove it. Its volumes are kept but for the one that is named. `id` is `nil` where

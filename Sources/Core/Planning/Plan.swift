@@ -245,9 +245,9 @@ package enum Condition: Hashable, Sendable {
     case configurationHolds(JSONValue)
     /// Patroni's views no longer list the member.
     case memberForgotten(MemberName)
-    /// The component answers, runs with the declared configuration, and has no trouble. `elsewhere` is as
+    /// The component answers, runs with the declared configuration, and has no trouble. `formerPlaces` is as
     /// in the action that loads it.
-    case componentWorks(ContainerAddress, elsewhere: [ListedMember] = [])
+    case componentWorks(ContainerAddress, formerPlaces: [ListedMember] = [])
 }
 
 extension [Step] {

@@ -49,13 +49,13 @@ package struct Blueprint: Sendable {
     }
 
     /// The files of a part that somebody reads while it runs.
-    /// - Parameter elsewhere: members that are not where they are declared by then.
-    func loaded(by address: ContainerAddress, elsewhere: [ListedMember]) -> [FileSpec] {
+    /// - Parameter formerPlaces: members that are not where they are declared by then.
+    func loaded(by address: ContainerAddress, formerPlaces: [ListedMember]) -> [FileSpec] {
         let own =
-            elsewhere.isEmpty
+            formerPlaces.isEmpty
             ? (files[address.node] ?? []).filter { $0.part == address.service }
             : topology.desired.components.declared(address.service)?
-                .files(topology.with(elsewhere: elsewhere), secrets)
+                .files(topology.with(formerPlaces: formerPlaces), secrets)
                 .filter { $0.node == nil || $0.node == address.node }
         return (own ?? []).filter { !$0.readers.isEmpty && !$0.isWithheld }
     }

@@ -31,7 +31,7 @@ package struct ClusterStatus: Sendable {
         leader != nil && !verdict.causes.contains { $0.kind == .cluster }
     }
     /// How long it has led.
-    var reign: Duration? {
+    var timeAsLeader: Duration? {
         health.leading?.activity?.reign.map { .seconds($0) }
     }
     var etcd: Votes { Votes(observed) }
@@ -75,7 +75,8 @@ package struct ClusterStatus: Sendable {
         // No other one ever led.
         let isFirst = health.leading?.answer?.timeline == 1
         let since =
-            reign.map { " (for \($0.inWords))" } ?? (isFirst ? " (since the cluster was made)" : "")
+            timeAsLeader.map { " (for \($0.inWords))" }
+            ?? (isFirst ? " (since the cluster was made)" : "")
         return "\(verdict.sentence). \(leader) leads\(since)."
     }
 

@@ -126,8 +126,7 @@ package struct PlanReport: Sendable {
         let isStuck = notes.contains { $0.type == "did_not_help" }
         if verdict.isBlind {
             return
-                "Nothing of \(name) could be compared with the manifest, as no server could be checked"
-                + "."
+                "Nothing of \(name) could be compared with the manifest, as no server could be checked."
         }
         let words =
             if json["is_without_write_pause"] == .bool(true) {

@@ -13,7 +13,7 @@ extension ClusterStatus {
         var fields: [String: JSONValue?] = [
             "cluster": .string(plan.cluster.rawValue), "health": .string(plan.health.rawValue),
             "leader": leader.map { .string($0.rawValue) },
-            "leads_since_seconds": reign.map { .int($0.components.seconds) },
+            "leads_since_seconds": timeAsLeader.map { .int($0.components.seconds) },
             "problems": .strings(plan.alarms.map(\.text.safeForTerminal)),
             "steps_to_declared": isSeen ? .int(Int64(plan.steps.count)) : nil,
             "members": .array(members.map(\.json)),

@@ -71,8 +71,8 @@ extension Rules {
             }
             return view.members.contains { $0.name == member }
                 ? .wait("Patroni still lists \(member)") : .holds
-        case .componentWorks(let address, let elsewhere):
-            return componentWorks(address, topology.with(elsewhere: elsewhere))
+        case .componentWorks(let address, let formerPlaces):
+            return componentWorks(address, topology.with(formerPlaces: formerPlaces))
         }
     }
 

@@ -32,7 +32,7 @@ extension RestoreCommand {
         let (address, port) = (made.copy.address, made.port)
         Console.write(
             """
-            The copy \(name) answers at \(address), port \(port), with the passwords of today:
+            The copy \(name) answers at \(address), port \(port), with the present passwords:
               psql -h \(address) -p \(port) -U postgres \(desired.postgres.database)
             To remove it: matriarch restore \(operation.manifest.manifest) --remove \(name)
 

@@ -153,7 +153,7 @@ struct FileDifference {
     /// to be made need their file before that.
     private func isLoadedWithout(_ part: ContainerAddress) -> Bool {
         guard let shown = situation.node(part.node) else { return false }
-        return situation.blueprint.loaded(by: part, elsewhere: []).contains { file in
+        return situation.blueprint.loaded(by: part, formerPlaces: []).contains { file in
             file.readers.contains { $0.service == nil } || shown.files[file.path] != nil
         }
     }

@@ -25,7 +25,7 @@ extension Action.ContainerVerb {
             more["container_id"] = id.map { .string($0) }
             more["deletes_volume"] = volume.map { .string($0) }
         }
-        if case .reload(let elsewhere) = self { more["elsewhere"] = elsewhere.json }
+        if case .reload(let formerPlaces) = self { more["elsewhere"] = formerPlaces.json }
         return .term("container", verb: key, container: address, more)
     }
 
@@ -131,8 +131,8 @@ extension Condition {
             .term("restarted", member: name, lag: lag, ["since": .string(since)])
         case .configurationHolds(let patch): .term("configuration_holds", ["configuration": patch])
         case .memberForgotten(let name): .term("member_forgotten", member: name)
-        case .componentWorks(let address, let elsewhere):
-            .term("component_works", container: address, ["elsewhere": elsewhere.json])
+        case .componentWorks(let address, let formerPlaces):
+            .term("component_works", container: address, ["elsewhere": formerPlaces.json])
         }
     }
 }

@@ -89,7 +89,7 @@ struct MovingMembers {
     }
 
     /// Members that clients of this server have to look for elsewhere than declared.
-    func elsewhere(from node: NodeName) -> [ListedMember] {
+    func formerPlaces(from node: NodeName) -> [ListedMember] {
         let listed = listed[node] ?? [:]
         let members = declared.compactMap { place -> ListedMember? in
             if unseen.contains(place.name) { return listed[place.name] }

@@ -115,7 +115,8 @@ struct MemberStage: Stage {
         let areLarge = Copies(draft).areLarge
         for member in rest {
             let copy = draft.add(
-                "add:\(member.name)", .member(.create, member), title: "add replica",
+                Self.addition(of: member.name.service).rawValue, .member(.create, member),
+                title: "add replica",
                 because: [.missing("\(member.name) does not exist")]
                     + (situation.hasData(member) ? [Self.oldData(of: member.name)] : []),
                 in: .creation, after: after, guards: [.clusterSettled],
@@ -241,4 +242,9 @@ extension Situation {
         guard let volume = blueprint.dataVolume(of: member.name) else { return true }
         return node(member.node)?.volumes.contains(volume) ?? false
     }
+}
+
+extension MemberStage {
+    /// The step that adds a replica, which services may wait for.
+    static func addition(of member: ServiceName) -> StepID { StepID("add:\(member)") }
 }

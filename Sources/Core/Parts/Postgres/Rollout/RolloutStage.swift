@@ -34,12 +34,12 @@ struct RolloutStage: Stage {
         }
         guard let old = leader, change != nil || leaderGoes else { return }
         if clearsTheWay { clearTheWay(leaderGoes) }
-        guard let candidate = candidate(besides: old, restartedLast: last) else {
+        guard let successor = plannedSuccessor(besides: old, restartedLast: last) else {
             return updateAlone(old, change)
         }
         ReloadStage(draft).plan(keeping: situation.leaving)
         switchover(
-            from: old, to: candidate,
+            from: old, to: successor,
             because: [
                 .topology(
                     change == nil

@@ -2,7 +2,7 @@
 extension RolloutStage {
     /// A member that needs nothing more once the steps so far are done: the preferred leader, in
     /// synchronous mode the standby that will be synchronous, else whom Patroni's priorities name.
-    func candidate(
+    func plannedSuccessor(
         besides old: MemberName, among fit: [MemberName]? = nil,
         restartedLast last: MemberName? = nil
     ) -> MemberName? {
@@ -43,7 +43,7 @@ extension RolloutStage {
             situation.health.isSound($0) && $0 != leader && !others.contains($0)
         }
         let near = fit.filter { !isFarBehind($0) }
-        let found = candidate(besides: leader, among: near.isEmpty ? fit : near)
+        let found = plannedSuccessor(besides: leader, among: near.isEmpty ? fit : near)
         return found.flatMap { mayLeadThen($0) ? $0 : nil }
     }
 
