@@ -202,7 +202,7 @@ struct World: Sendable {
     /// two.
     func isStale(_ member: MemberName, _ instance: Instance) -> Bool {
         now - instance.dcsSeen > .seconds(25) && instance.answers
-            && reaches(instance.node) && servers[instance.node]?.answersWeb == true
+            && logsInto(instance.node) && servers[instance.node]?.answersWeb == true
             && (moods[member]?.until ?? .zero) <= now
     }
 
