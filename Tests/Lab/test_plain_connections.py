@@ -78,8 +78,17 @@ class PlainConnectionTests(unittest.TestCase):
             haproxy.communicate()
 
         cls.addClassCleanup(stop)
-        # Its first sessions wait for its checks.
-        time.sleep(1)
+        # Beside a build it may take seconds to listen.
+        end = time.monotonic() + 60
+        for port in ("5000", "5001"):
+            while True:
+                try:
+                    cls.server.run("pg_isready", "-h", ITSELF, "-p", port)
+                    break
+                except RuntimeError:
+                    if time.monotonic() > end:
+                        raise
+                    time.sleep(0.1)
 
     def connect(self, host, port, mode, *before):
         """On a loopback, who asks an address has that address."""
