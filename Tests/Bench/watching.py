@@ -111,7 +111,7 @@ def measure(count, group):
         with open(f"/proc/{process.pid}/stat") as file:
             cpu = sum(map(int, file.read().split()[13:15])) / os.sysconf("SC_CLK_TCK")
         with open(f"/proc/{process.pid}/status") as file:
-            peak, now = (round(int(size) / 1024) for size in re.findall(r"(?:VmHWM|RssAnon):\s+(\d+)", file.read()))
+            peak, now = (int(size) / 1024 for size in re.findall(r"(?:VmHWM|RssAnon):\s+(\d+)", file.read()))
         return wall, cpu, now, peak, counted("healthy{.* 1$")
     finally:
         process.terminate()
@@ -130,9 +130,9 @@ def main():
         limit = MEMORY_BARS.get(count, 1 << 30)
         with memory_limit(limit) as group:
             figures = measure(count, group)
-        holds = figures is not None and figures[0] <= ROUND_BAR
+        holds = figures is not None and figures[0] <= ROUND_BAR and figures[3] <= limit / 2**20
         kept = kept and holds
-        told = "{:.0f} s, of them {:.1f} s of its own processor time; {} MiB of its own, {} MiB at most with its files;" \
+        told = "{:.0f} s, of them {:.1f} s of its own processor time; {:.0f} MiB of its own, {:.0f} MiB at most with its files;" \
             " {} seen as healthy".format(*figures) if figures else "killed"
         print(f"{count:4} clusters under a limit of {limit >> 20} MiB: {told} {verdict(holds)}")
     return 1 if chosen.enforce and not kept else 0
