@@ -292,7 +292,7 @@ struct SSHReachTests {
     func sudo() async throws {
         // Stands in for the real one, which is not installed everywhere.
         let place = try Scratch()
-        let server = try SSHServer(["SetEnv PATH=\(place.path):/usr/bin:/bin"])
+        let server = try SSHServer(variables: ["PATH=\(place.path):/usr/bin:/bin"])
         func ask(_ sudo: String) async throws -> CommandResult {
             try writeProgram("#!/bin/sh\n\(sudo)\n", to: URL(filePath: "\(place.path)/sudo"))
             let nodes = SSHNodes([server.node { $0.sudo = true }], as: server.user())

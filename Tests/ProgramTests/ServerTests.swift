@@ -24,8 +24,8 @@ struct ServerTests {
         try writeProgram(
             "#!/bin/sh\necho 'Cannot connect to the Docker daemon' >&2\nexit 1\n",
             to: tools.appending(path: "docker"))
-        server = try SSHServer([
-            "SetEnv PATH=\(tools.path):/usr/bin:/bin DOCKER_HOST=unix:///nonexistent"
+        server = try SSHServer(variables: [
+            "PATH=\(tools.path):/usr/bin:/bin", "DOCKER_HOST=unix:///nonexistent",
         ])
     }
 

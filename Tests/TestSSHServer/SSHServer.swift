@@ -22,8 +22,14 @@ package final class SSHServer: Sendable {
     /// Of the process that listens; each connection is a child of it.
     package var id: pid_t { process.id }
 
-    /// - Parameter options: lines of sshd_config, which win over ours.
-    package init(_ options: [String] = [], hostKeys: [String] = ["ed25519"]) throws {
+    /// Its commands have a home of their own: the machine's ~/.bashrc may wait for a lock.
+    ///
+    /// - Parameters:
+    ///   - options: lines of sshd_config, which win over ours.
+    ///   - variables: of its commands, as `NAME=value`.
+    package init(
+        _ options: [String] = [], variables: [String] = [], hostKeys: [String] = ["ed25519"]
+    ) throws {
         place = try Scratch()
         port = try freePort()
         for kind in hostKeys { try place.makeKey("host_\(kind)", kind) }
@@ -34,6 +40,7 @@ package final class SSHServer: Sendable {
             options + [
                 "Port \(port)", "ListenAddress 127.0.0.1", "ListenAddress ::1",
                 "PidFile none", "UsePAM no", "StrictModes no", "LogLevel ERROR",
+                "SetEnv HOME=\(path) \(variables.joined(separator: " "))",
                 // Busy tests may keep a client from its answer for minutes.
                 "LoginGraceTime 0",
                 "AuthorizedKeysFile \(place.path)/authorized_keys", "PasswordAuthentication no",
