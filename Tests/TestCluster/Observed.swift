@@ -50,7 +50,11 @@ extension Observed {
         }
         if let proxy = desired.haproxy {
             let servers = ["pg_write", "pg_read"].flatMap { backend in
-                members.map { ProxyServer(backend: backend, server: $0.rawValue, status: "UP") }
+                members.map {
+                    let isUp = ($0 == leader) == (backend == "pg_write")
+                    return ProxyServer(
+                        backend: backend, server: $0.rawValue, status: isUp ? "UP" : "DOWN")
+                }
             }
             for node in proxy.nodes {
                 let revision = proxy.text(on: node, proposal.topology).revision

@@ -9,5 +9,5 @@ status: |
   postgres-3  node-3  replica  creating replica  ?    spilo-17:4.0-p2  is creating replica
 
   etcd        3 of 3 votes
-  haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
   backups     none in the manifest; see docs/backups.md

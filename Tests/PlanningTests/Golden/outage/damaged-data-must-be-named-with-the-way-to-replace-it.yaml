@@ -15,7 +15,7 @@ status: |
   postgres-3  node-3  replica  start failed  ?    spilo-17:4.0-p2  failed to start: could not open file "global/pg_control"
 
   etcd        3 of 3 votes
-  haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
   backups     none in the manifest; see docs/backups.md
   next        copy the leader's data anew: matriarch rebuild postgres-3
               see what would make it match the manifest: matriarch plan

@@ -13,7 +13,7 @@ status: |
   postgres-3  node-3  replica  streaming  0 B  spilo-17:4.0-p2
 
   etcd        3 of 3 votes
-  haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
   backups     none in the manifest; see docs/backups.md
   next        let postgres-3 on node-3 lead: matriarch switchover --to postgres-3 --accept archive-gap
               make room on node-1, or give it a larger disk

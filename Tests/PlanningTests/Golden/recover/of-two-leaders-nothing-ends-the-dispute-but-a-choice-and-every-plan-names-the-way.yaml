@@ -52,7 +52,7 @@ status: |
   postgres-3  node-3  replica  running  ?    spilo-17:4.0-p2  has no leader to stream from
 
   etcd        3 of 3 votes
-  haproxy     node-1, node-2, node-3: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
   backups     none in the manifest; see docs/backups.md
   next        see what each has, and choose: matriarch recover --dry-run
               crm: more than one member says that it leads: postgres-1, postgres-2. Run matriarch recover: it shows what each has, and you choose. Without that, Patroni deletes rows of one of them.

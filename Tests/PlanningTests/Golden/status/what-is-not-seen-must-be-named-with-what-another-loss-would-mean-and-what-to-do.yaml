@@ -8,7 +8,7 @@ status: |
   postgres-3  node-3  ?        ?          ?    ?                no answer to SSH for 10s
 
   etcd        2 of 3 votes; another loss may stop writes
-  haproxy     node-1, node-2: writes to postgres-1, postgres-2, postgres-3, reads from postgres-1, postgres-2, postgres-3
+  haproxy     node-1, node-2: writes to postgres-1, reads from postgres-2, postgres-3
               node-3: did not answer
   backups     none in the manifest; see docs/backups.md
   next        make node-3 reachable; most changes wait for that
