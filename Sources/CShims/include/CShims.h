@@ -4,6 +4,7 @@
 #include "command.h"
 #include "folder.h"
 #include "listen.h"
+#include "process.h"
 #include "ssh.h"
 #include "web.h"
 #include "terminal.h"
