@@ -1,0 +1,82 @@
+/// What runs, and no manifest can say.
+extension ManifestDraft {
+    /// What a plan would take for members of Postgres, and is none.
+    func falseMembers(in desired: Desired) -> [String] {
+        others.values.joined().filter { desired.isMember($0.container, isKnown: false) }
+            .map(\.address).sorted().map { address in
+                "\(address) is no member, but has a member's settings, and the manifest can't have it."
+                    + " Take the variable SCOPE from it, or move it to another compose project. Then"
+                    + " import again"
+            }
+    }
+
+    /// A new container could not follow the others, or they not it.
+    func unkept(in desired: Desired) -> [String] {
+        (members.values.map(\.self) + etcd.values).sorted { $0.address < $1.address }.compactMap {
+            place in
+            if known.isSingleNode, place.container.isOnServersNetwork {
+                return "\(place.address) uses the server's own network, and on a single server"
+                    + " members need one of docker's. Recreate each by hand without network_mode"
+                    + " and with its ports published, the leader last. Then import again"
+            }
+            guard place.container.scope != nil else { return nil }
+            return place.container.otherUser(than: desired.postgres).map {
+                "\(place.address) has \($0). \(IdentityStage.knownUsers)"
+            }
+        }
+    }
+
+    /// What members would lack once they are made anew. Other containers with such things stay as they are.
+    mutating func tellUnsaid() {
+        let places = (members.values.map(\.self) + etcd.values).sorted { $0.address < $1.address }
+        let names = places.flatMap(unsaid).filter { $0.hasPrefix(Self.ownName) }
+        if !names.isEmpty {
+            note(
+                "containers have names of their own (\(Set(names).sorted().joined(separator: ", "))). New"
+                    + " ones are called \(known.project.name)-SERVICE-1, so change scripts that use the old"
+                    + " names", at: ["project"])
+        }
+        let shared = places.filter(\.container.isOnServersNetwork).map(\.address.service.rawValue)
+        if !shared.isEmpty, !known.isSingleNode {
+            note(
+                "\(shared.joined(separator: ", ")) use their servers' own network. New containers"
+                    + " publish the same ports from a network of docker's. Postgres then sees an address"
+                    + " of that network for clients on its own server, and not 127.0.0.1",
+                at: ["postgres"])
+        }
+        for place in places {
+            let unsaid = unsaid(of: place).filter { !$0.hasPrefix(Self.ownName) }
+            guard !unsaid.isEmpty else { continue }
+            note(
+                "\(place.address) has \(unsaid.joined(separator: ", ")). No manifest can say that, so"
+                    + " a new container will not have it", at: keys(of: place))
+        }
+    }
+
+    private static let ownName = "container_name: "
+
+    /// What somebody may rely on, and a new container would not have.
+    func lack(_ place: Place) -> String? {
+        let lack = unsaid(of: place).filter {
+            $0 != "\(Self.ownName)\(place.container.service)" && !$0.hasPrefix("logging: ")
+                && !$0.hasPrefix("ulimits: ")
+        }
+        return lack.isEmpty ? nil : lack.joined(separator: ", ")
+    }
+
+    /// What a container that we did not make has, and no manifest can say.
+    private func unsaid(of place: Place) -> [String] {
+        guard place.container.managedBy == nil else { return [] }
+        let networks = (place.container.networks ?? []).filter {
+            $0 != known.project.network && $0 != "host"
+        }
+        let isMember = members[MemberName(place.address.service.rawValue)] != nil
+        let taken = place.container.setByEntrypoint.map {
+            $0.isEmpty ? "" : " (the manifest has what it sets: \($0.joined(separator: ", ")))"
+        }
+        let entrypoint = "an entrypoint of its own" + (taken ?? " (nobody could read what it sets)")
+        return (place.container.extras?.unsaid ?? [])
+            + (isMember && place.container.command != nil ? [entrypoint] : [])
+            + (networks.isEmpty ? [] : ["networks: [\(networks.joined(separator: ", "))]"])
+    }
+}
