@@ -8,7 +8,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The controller cannot use its repository, policy, a manifest, its notes or its webhook'
-          description: 'It may apply repairs only. Its page says why.'
+          description: 'Its page says which, and why.'
       - alert: ControllerIsStuck
         expr: max by (cluster) (matriarch_watch_state{state=~"blocked|failed|unknown"}) > 0
         for: 30m
