@@ -24,6 +24,7 @@ from measure import BenchError, run_main, verdict
 PLACE = "127.0.0.1:9817"
 # By the number of clusters.
 MEMORY_BARS = {10: 30 << 20}
+ROOM = 1 << 30
 ROUND_BAR = 300
 
 
@@ -81,19 +82,25 @@ def memory_limit(size):
 
 
 def uncached(folder):
-    """A copy of the program. Its pages count for the group that reads them first."""
-    program = shutil.copy(lab.PROGRAM, folder)
-    with open(program, "rb") as file:
-        os.fsync(file)
-        os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
-    return program
+    """Copies of the program and of all its libraries, as words that start it. Pages count for the group that
+    reads them first, and others have read the system's own."""
+    folder += "/program"
+    os.mkdir(folder)
+    # It loads libcurl when it needs it.
+    listed = subprocess.check_output(["ldd", lab.PROGRAM], env={"LD_PRELOAD": "libcurl.so.4"}, text=True)
+    *libraries, loader = sorted(re.findall(r"(/\S+) \(0x", listed), key=lambda path: "/ld-" in path)
+    for path in lab.PROGRAM, loader, *libraries:
+        with open(shutil.copy(path, folder), "rb") as file:
+            os.fsync(file)
+            os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+    return [f"{folder}/{os.path.basename(loader)}", "--library-path", folder, f"{folder}/matriarch"]
 
 
 def measure(count, group):
     folder = fleet(count)
     with open(f"{folder}/policy", "w") as file:
         file.write("apiVersion: matriarch/v1\nkind: Policy\nevery: 1h\n")
-    words = [uncached(folder), "watch", folder, "--listen", PLACE, "--state", f"{folder}/state", "--policy", f"{folder}/policy"]
+    words = [*uncached(folder), "watch", folder, "--listen", PLACE, "--state", f"{folder}/state", "--policy", f"{folder}/policy"]
     start = time.monotonic()
     with open(f"{folder}/log", "w") as log:
         process = subprocess.Popen(
@@ -127,14 +134,15 @@ def main():
     print("A round of matriarch watch; the servers share the two cores with it")
     kept = True
     for count in chosen.clusters:
-        limit = MEMORY_BARS.get(count, 1 << 30)
-        with memory_limit(limit) as group:
-            figures = measure(count, group)
-        holds = figures is not None and figures[0] <= ROUND_BAR and figures[3] <= limit / 2**20
-        kept = kept and holds
-        told = "{:.0f} s, of them {:.1f} s of its own processor time; {:.0f} MiB of its own, {:.0f} MiB at most with its files;" \
-            " {} seen as healthy".format(*figures) if figures else "killed"
-        print(f"{count:4} clusters under a limit of {limit >> 20} MiB: {told} {verdict(holds)}")
+        # With room, the kernel leaves it pages of its files that it does not need.
+        for limit in sorted({MEMORY_BARS.get(count, ROOM), ROOM}):
+            with memory_limit(limit) as group:
+                figures = measure(count, group)
+            holds = figures is not None and figures[0] <= ROUND_BAR and figures[3] <= limit / 2**20
+            kept = kept and holds
+            told = "{:.0f} s, of them {:.1f} s of its own processor time; {:.0f} MiB of its own, {:.0f} MiB at most with its files;" \
+                " {} seen as healthy".format(*figures) if figures else "killed"
+            print(f"{count:4} clusters under a limit of {limit >> 20} MiB: {told} {verdict(holds)}")
     return 1 if chosen.enforce and not kept else 0
 
 
