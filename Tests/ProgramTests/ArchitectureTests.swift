@@ -77,6 +77,13 @@ struct ArchitectureTests {
         }
     }
 
+    @Test("only the planner begins a draft: nobody has to plan to learn how things are")
+    func drafts() throws {
+        for file in try sources(of: "Sources") where !file.path.hasSuffix("/Planner.swift") {
+            #expect(file.text.firstMatch(of: #/\bDraft\(/#) == nil, "\(file.path)")
+        }
+    }
+
     @Test("only what shows a plan and asks, and unlock, open a way to change servers (S12)")
     func dryRun() throws {
         let acting = ["ActingSession", "NodeShell", "WebClient", "NodeHolder", "Driver("]

@@ -71,7 +71,7 @@ extension Concerns {
         guard let node = situation.live[leader]?.node,
             wasRefused(room, to: leader) || room.map({ $0 < DiskRoom.logFile }) == true
         else { return false }
-        let successors = RolloutStage(Draft(situation)).successors.compactMap { situation.live[$0] }
+        let successors = situation.successors.ready.compactMap { situation.live[$0] }
         let successor = successors.first { member in
             member.node != node && leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
         }

@@ -128,14 +128,6 @@ extension Look {
                     + " \(unseen.map(\.rawValue).joined(separator: ", ")) could not be checked")
     }
 
-    /// Who may take over, by the planner's own rules.
-    var rollout: RolloutStage {
-        let situation = Situation(
-            placement: Placement(topology.desired, observed), blueprint: blueprint,
-            observed: observed)
-        return RolloutStage(Draft(situation))
-    }
-
     /// Members that stream.
     package var replicas: [MemberName] {
         topology.members.map(\.name).filter { $0 != health.leader && health.isHealthy($0) }

@@ -36,7 +36,7 @@ extension Look {
                 promise("a replica confirms commits", without: [.cluster], .known(setting)))
         }
         if topology.desired.postgres.replicas > 0 {
-            let successor = rollout.successors.first.map { "\($0), \(lag(of: $0)) behind" }
+            let successor = successors.ready.first.map { "\($0), \(lag(of: $0)) behind" }
             promises.append(
                 promise(
                     "a successor could take over now", without: [.successor, .pause],

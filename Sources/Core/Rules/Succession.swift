@@ -1,25 +1,4 @@
 /// Who may take over the lead: by Patroni's tags, and by the standbys that commits wait for.
-extension Situation {
-    /// ` (postgres-2 is tagged never to lead)`, for whoever wonders why nobody can; empty: none is.
-    var whoMayNotLead: String {
-        let names = topology.members.map(\.name).filter {
-            $0 != health.leader && Rules.mayNotLead($0, topology, observed)
-        }
-        guard !names.isEmpty else { return "" }
-        let list = names.map(\.rawValue).joined(separator: ", ")
-        return " (\(list) \(names.count == 1 ? "is" : "are") tagged never to lead)"
-    }
-
-    /// `node-3 has 67 MB free`, where that is too little for a leader: nobody can write on a full disk.
-    /// `nil`: there is room, or nobody knows.
-    func roomMissing(for member: MemberName) -> String? {
-        guard let node = topology.member(member)?.node else { return nil }
-        return DiskRoom.all(on: self.node(node)).first {
-            $0.level == .critical && topology.has(member, on: $0)
-        }.map { "\(node) has \($0.free.rounded) free" }
-    }
-}
-
 extension Rules {
     /// They start once somebody makes room, however long one waits.
     static func withoutRoom(_ topology: Topology, _ observed: Observed) -> Set<MemberName> {

@@ -78,7 +78,7 @@ struct GoalStage: Stage {
         guard member.name != leader else { return }
         let rollout = RolloutStage(draft)
         guard rollout.isEverythingSeen([member.name]) else { return }
-        if let reason = rollout.whyItCannotLead(member.name) {
+        if let reason = situation.successors.whyItCannotLead(member.name) {
             return draft.block(
                 member.name, seen: reason, expected: "a healthy replica that may lead",
                 remedy: "Choose another member, or wait until this one can take over.")
@@ -86,7 +86,7 @@ struct GoalStage: Stage {
         // The switchover would wait for it in vain.
         for other in situation.topology.members.map(\.name)
         where other != leader && !situation.health[other].isSound {
-            guard let full = situation.roomMissing(for: other) else { continue }
+            guard let full = situation.successors.roomMissing(for: other) else { continue }
             return draft.block(
                 other, seen: "it does not stream, and \(full)", expected: "replicas that stream",
                 remedy: "Make room there, then try again.")
@@ -108,7 +108,7 @@ struct GoalStage: Stage {
         else {
             let others = situation.topology.members.map(\.name).filter { $0 != old }
             let reasons = others.map { other in
-                "\(other): \(rollout.whyItCannotLead(other) ?? "another may be the synchronous standby by then")"
+                "\(other): \(situation.successors.whyItCannotLead(other) ?? "another may be the synchronous standby by then")"
             }
             return draft.block(
                 old,

@@ -31,7 +31,7 @@ struct StopStartStage: Stage {
                 return draft.block(
                     leader,
                     seen: "it leads, and no member on another server can take over"
-                        + situation.whoMayNotLead,
+                        + situation.successors.whoMayNotLead,
                     expected: "a healthy replica elsewhere",
                     remedy: "Repair or add one, or stop the whole cluster: matriarch stop.")
             }

@@ -97,11 +97,11 @@ extension Concerns {
     /// A cluster of one member is declared so, as is one whose other members are never to lead.
     func successor() {
         guard let leader = health.leader, !health.isPaused else { return }
-        let rollout = RolloutStage(Draft(situation))
+        let successors = situation.successors
         let others = situation.topology.members.filter {
             $0.name != leader && !Rules.mayNotLead(situation.topology.tags(of: $0.name))
         }
-        guard !others.isEmpty, others.allSatisfy({ rollout.whyItCannotTakeOver($0.name) != nil })
+        guard !others.isEmpty, others.allSatisfy({ successors.whyItCannotTakeOver($0.name) != nil })
         else { return }
         if others.contains(where: { situation.unknownNodes.contains($0.node) }) {
             return tell(
@@ -112,13 +112,13 @@ extension Concerns {
         let isOnItsWay = others.contains {
             situation.live[$0.name] == nil && !gone.contains($0.name)
                 || !health.isSound($0.name) && health[$0.name].isOnItsWay(on: $0.node)
-                || rollout.lacksOnlySynchrony($0.name)
+                || successors.lacksOnlySynchrony($0.name)
         }
         let reasons = others.map { other in
             if gone.contains(other.name) { return "\(other.name) has no container" }
             return situation.live[other.name] == nil
                 ? "\(other.name) is not there yet"
-                : "\(other.name): \(rollout.whyItCannotTakeOver(other.name) ?? "")"
+                : "\(other.name): \(successors.whyItCannotTakeOver(other.name) ?? "")"
         }
         tell(
             .successor, isOnItsWay ? .warning : .critical, of: .member(leader.service),

@@ -1,4 +1,4 @@
-/// Who may take over the lead.
+/// Who is to take over the lead, once the steps so far are done.
 extension RolloutStage {
     /// A member that needs nothing more once the steps so far are done: the preferred leader, in
     /// synchronous mode the standby that will be synchronous, else whom Patroni's priorities name.
@@ -6,7 +6,7 @@ extension RolloutStage {
         besides old: MemberName, among fit: [MemberName]? = nil,
         restartedLast last: MemberName? = nil
     ) -> MemberName? {
-        var eligible = byPriority.filter { name in
+        var eligible = situation.successors.byPriority.filter { name in
             guard name != old, fit?.contains(name) != false,
                 !Rules.mayNotLead(name, situation.topology, situation.observed)
             else { return false }
@@ -28,7 +28,7 @@ extension RolloutStage {
                 ?? likely.first ?? eligible.first
         }
         if let preferred = situation.rollout.preferredLeader, eligible.contains(preferred),
-            situation.roomMissing(for: preferred) == nil
+            situation.successors.roomMissing(for: preferred) == nil
         {
             return preferred
         }
@@ -42,62 +42,14 @@ extension RolloutStage {
         let fit = situation.topology.members.map(\.name).filter {
             situation.health.isSound($0) && $0 != leader && !others.contains($0)
         }
-        let near = fit.filter { !isFarBehind($0) }
+        let near = fit.filter { !situation.successors.isFarBehind($0) }
         let found = plannedSuccessor(besides: leader, among: near.isEmpty ? fit : near)
         return found.flatMap { mayLeadThen($0) ? $0 : nil }
-    }
-
-    /// Why Patroni would not let this member take over if the leader failed now; `nil`: it would.
-    func whyItCannotTakeOver(_ name: MemberName) -> String? {
-        if let reason = whyItCannotLead(name) { return reason }
-        guard
-            let end = situation.health.leading?.answer?.location,
-            let answer = situation.health[name].answer,
-            let here = answer.receivedLocation ?? answer.location
-        else { return nil }
-        // Patroni compares with what the leader wrote into etcd up to a turn ago: a moment's lag is none.
-        let configured = situation.observed.configuration?.value?["maximum_lag_on_failover"]?
-            .integer
-        let most = max(ByteCount(configured ?? 1 << 20), maxLag)
-        let lag = ByteCount(max(0, end.distance(since: here)))
-        return lag > most
-            ? "it lacks \(lag.rounded) of WAL, more than maximum_lag_on_failover" : nil
-    }
-
-    /// Who could take over now, the first choice first.
-    var successors: [MemberName] {
-        byPriority.filter { $0 != leader && whyItCannotTakeOver($0) == nil }
     }
 
     /// As the steps so far leave Patroni's configuration.
     var synchronousStandbys: Int {
         Rules.synchronousStandbys(draft.costs.strictMode.configuration)
-    }
-
-    /// Those first whose servers have room, of those the ones that are not far behind, then the highest
-    /// `failover_priority`, then by name.
-    private var byPriority: [MemberName] {
-        func rank(_ name: MemberName) -> (Int, Int, Int64) {
-            (
-                situation.roomMissing(for: name) == nil ? 0 : 1, isFarBehind(name) ? 1 : 0,
-                -priority(name)
-            )
-        }
-        // Sorting keeps the order of equals.
-        return situation.topology.members.map(\.name).sorted { rank($0) < rank($1) }
-    }
-
-    /// Patroni's default is 1.
-    private func priority(_ name: MemberName) -> Int64 {
-        situation.topology.tags(of: name)["failover_priority"]?.integer ?? 1
-    }
-
-    private func isFarBehind(_ name: MemberName) -> Bool {
-        if case .streams(.known(let lag), _) = situation.health[name].state {
-            lag > situation.maxLag
-        } else {
-            false
-        }
     }
 
     private func isSync(_ name: MemberName) -> Bool {

@@ -94,7 +94,9 @@ struct RolloutStage: Stage {
     private func updateAlone(_ name: MemberName, _ change: Change?) {
         guard let change, situation.topology.members.count == 1, situation.live.count == 1 else {
             draft.block(
-                name, seen: "it leads, and no other member can take over" + situation.whoMayNotLead,
+                name,
+                seen: "it leads, and no other member can take over"
+                    + situation.successors.whoMayNotLead,
                 expected: "a healthy replica that is allowed to lead",
                 remedy: "Repair or add a replica, then try again.")
             return
@@ -117,7 +119,9 @@ struct RolloutStage: Stage {
             after: draft.beforeNextMember + draft.reloads, done: .commandSucceeded,
             limit: Checkpoint.limit)
         // Nobody could write there once it is full.
-        let full = situation.roomMissing(for: old) == nil ? situation.roomMissing(for: new) : nil
+        let full =
+            situation.successors.roomMissing(for: old) == nil
+            ? situation.successors.roomMissing(for: new) : nil
         draft.add(
             "switchover:\(new)", .patroni(.switchover(from: old, to: new)),
             because: causes
@@ -154,7 +158,7 @@ struct RolloutStage: Stage {
 
     /// `nil`: this plan does.
     private func whatGivesTheLead(to preferred: MemberName, isChosen: Bool) -> String? {
-        if let full = situation.roomMissing(for: preferred) {
+        if let full = situation.successors.roomMissing(for: preferred) {
             return "It gets the lead once there is room: \(full)"
         }
         let stuck = situation.topology.members.map(\.name).first {
@@ -166,28 +170,6 @@ struct RolloutStage: Stage {
             return "It gets the lead once it is the synchronous standby"
         }
         return situation.keepsLeader ? "The next apply gives it the lead" : nil
-    }
-
-    /// Why the lead cannot be handed to this member now; `nil` when it can.
-    func whyItCannotLead(_ name: MemberName) -> String? {
-        if Rules.mayNotLead(name, situation.topology, situation.observed) {
-            return "its tags keep it from leading"
-        }
-        guard situation.health.isSound(name) else { return "it is not a healthy replica" }
-        guard case .streams(_, let isSync) = situation.health[name].state else {
-            return "it does not stream"
-        }
-        let standbys = Rules.synchronousStandbys(situation.observed.configuration?.value)
-        return standbys > 0 && !isSync
-            ? "it is not \(standbys == 1 ? "the" : "a") synchronous standby" : nil
-    }
-
-    /// Patroni makes a replica that streams synchronous within seconds.
-    func lacksOnlySynchrony(_ name: MemberName) -> Bool {
-        guard case .streams(_, syncStandby: false) = situation.health[name].state,
-            Rules.synchronousStandbys(situation.observed.configuration?.value) > 0
-        else { return false }
-        return !Rules.mayNotLead(name, situation.topology, situation.observed)
     }
 
     /// S4: while something is unknown, nothing may lower redundancy.
