@@ -52,7 +52,11 @@ extension Concerns {
         }
         guard !situation.unknownNodes.isEmpty else {
             let silent = situation.live.keys.filter { health[$0].isSilent }
-            if !isFree, reached.joined().contains(where: silent.contains) { return }
+            // S14: most of them have to say it.
+            let isReached = silent.contains { member in
+                reached.count { $0.contains(member) } * 2 > reached.count
+            }
+            if !isFree, isReached { return }
             // What does not run has a step.
             let isUp = situation.topology.members.allSatisfy {
                 situation.container(of: $0.name)?.state == .running
@@ -202,8 +206,8 @@ extension Concerns {
 }
 
 extension Look {
-    /// No member says that it leads, and one that is silent or out of reach may do so.
+    /// No member says that it leads, and one may do so that is out of reach, or that `nobodyLeads` has excused.
     var mayHideLeader: Bool {
-        health.leaders.isEmpty && (!unseen.isEmpty || plan.health == .degraded)
+        health.leaders.isEmpty && (!unseen.isEmpty || ![.down, .absent].contains(plan.health))
     }
 }

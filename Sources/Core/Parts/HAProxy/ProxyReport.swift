@@ -13,7 +13,7 @@ extension HAProxy {
     }
 
     package func trouble(_ answer: JSONValue, on node: NodeName) -> String? {
-        ProxyServer.list(answer).up("pg_write").isEmpty ? "has no server to write to" : nil
+        Self.leaders(answer) == [] ? "has no server to write to" : nil
     }
 
     package static func leaders(_ answer: JSONValue) -> [MemberName]? {
@@ -21,9 +21,10 @@ extension HAProxy {
     }
 
     package static func seeks(_ leader: MemberName, _ answer: JSONValue) -> Bool {
-        let servers = ProxyServer.list(answer)
-        return servers.up("pg_write").isEmpty
-            && servers.contains { $0.backend == "pg_write" && $0.server == leader.rawValue }
+        leaders(answer) == []
+            && ProxyServer.list(answer).contains {
+                $0.backend == "pg_write" && $0.server == leader.rawValue
+            }
     }
 
     package func promises(_ look: Look) -> [Promise] {

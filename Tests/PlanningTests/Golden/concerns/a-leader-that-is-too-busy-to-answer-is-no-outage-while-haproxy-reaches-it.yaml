@@ -1,6 +1,6 @@
 # The controller told a chat that nobody could write, whenever Patroni took more than three seconds.
 applied: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1] } }
-seen: { postgres-1: timed out, haproxy: { pg_write postgres-2: DOWN, pg_write postgres-3: DOWN } }
+seen: { postgres-1: timed out }
 concerns: |
   exit 1
   critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
@@ -25,4 +25,16 @@ seen: { haproxy: { pg_write postgres-1: DOWN, pg_write postgres-2: UP } }
 concerns: |
   exit 1
   critical cluster crm: nobody can write, as no member says that it leads. To do: wait half a minute, as Patroni elects a leader by itself. If nobody leads then: matriarch recover --dry-run
+  critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
+---
+# One server's word does not outweigh that of the others (S14).
+seen: { haproxy: { pg_write postgres-2: DOWN }, haproxy@node-3: { pg_write postgres-1: UP } }
+concerns: |
+  exit 1
+  critical cluster crm: nobody can write, as no member says that it leads. To do: wait half a minute, as Patroni elects a leader by itself. If nobody leads then: matriarch recover --dry-run
+  critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
+---
+seen: { haproxy@node-2: { pg_write postgres-1: UP } }
+concerns: |
+  exit 1
   critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
