@@ -200,7 +200,7 @@ UsePAM no
 PidFile none
 MaxStartups 100
 MaxSessions 100
-SetEnv TWIN={place} HOME={place} PATH={WORK}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+SetEnv TWIN={place} PATH={WORK}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 """,
     )
     places = {
