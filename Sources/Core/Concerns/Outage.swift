@@ -49,14 +49,14 @@ extension Concerns {
         let isFree = observed.members.values.contains { $0.value?.isClusterUnlocked == true }
         let reached = waysIn.flatMap { way in
             way.nodes.compactMap { answer(of: way, on: $0).flatMap(type(of: way).leaders) }
+        }.map { Set($0) }
+        // S14: one server's word does not outweigh that of most others.
+        let mayLead = reached.joined().filter { member in
+            reached.count { $0.contains(member) } * 2 >= reached.count
         }
         guard !situation.unknownNodes.isEmpty else {
             let silent = situation.live.keys.filter { health[$0].isSilent }
-            // S14: most of them have to say it.
-            let isReached = silent.contains { member in
-                reached.count { $0.contains(member) } * 2 > reached.count
-            }
-            if !isFree, isReached { return }
+            if !isFree, mayLead.contains(where: silent.contains) { return }
             // What does not run has a step.
             let isUp = situation.topology.members.allSatisfy {
                 situation.container(of: $0.name)?.state == .running
@@ -64,7 +64,7 @@ extension Concerns {
             tellOutage(health.unsettled ?? "no member leads", remedy: isUp ? election : nil)
             return
         }
-        guard isFree || !reached.isEmpty && reached.joined().isEmpty else { return }
+        guard isFree || !reached.isEmpty && mayLead.isEmpty else { return }
         tellOutage("\(situation.unseen), and no other member leads", remedy: election)
     }
 
