@@ -44,7 +44,7 @@ struct EtcdUpgrade: Stage {
                 + " give it this image. Straight from an older \(series), \(reason)."
         } else if new.minor < old.minor, !running.contains(where: { $0.minor < old.minor }) {
             expected =
-                "an image of 3.\(old.minor) or later and not \(new), as its data is of that version"
+                "an image of 3.\(old.minor) or later, as its data is of that version; the manifest has \(new)"
             remedy =
                 "Keep the image. To go back: etcdctl downgrade enable 3.\(new.minor), give one member"
                 + " the older image by hand, and apply."
