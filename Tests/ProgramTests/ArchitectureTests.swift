@@ -61,6 +61,16 @@ struct ArchitectureTests {
         where !file.path.hasPrefix("Sources/Core/Parts/") && !users.contains(file.path) {
             #expect(file.text.firstMatch(of: named) == nil, "\(file.path)")
         }
+        // These ask whether one is declared, for which a hook would have a single user.
+        let asking = files.filter {
+            !$0.path.hasPrefix("Sources/Core/Parts/") && !users.contains($0.path)
+                && $0.text.contains(#/desired\.(haproxy|pooler|tls|firewall|backups)\b/#)
+        }
+        #expect(
+            Set(asking.compactMap { $0.path.split(separator: "/").last?.dropLast(6) }) == [
+                "AuthorityCommand", "Blueprint", "Exposures", "Networks", "NewManifest",
+                "Observer+Places", "Promises", "WebQuestions",
+            ])
     }
 
     @Test("a step stays as it was added, or is left out")
