@@ -32,7 +32,8 @@ struct WatchTests {
             [Program.path, "watch", folder.url.path, "--state", "\(state.path)/notes"],
             environment: ["SUPERUSER": "a-long-one", "REPLICATION": "another-one"])
         try until("the last one is told of") { !watch.output.isEmpty || !watch.isRunning }
-        #expect(watch.output.contains(" last"), "\(watch.output)\(watch.errors)")
+        #expect(watch.output.contains(" last"))
+        #expect(watch.errors == "")
         withExtendedLifetime(silent) {}
     }
 }
