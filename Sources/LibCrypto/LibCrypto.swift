@@ -1,4 +1,5 @@
 import CCrypto
+import CScrypt
 import Synchronization
 
 /// Digests and random bytes of the system's libcrypto. Everything but `randomBytes` is pure.
@@ -52,17 +53,32 @@ package enum Digest {
         }
     }
 
+    /// What `scrypt` gives, in an eighth of the memory and in more time. libcrypto has no such way.
+    package static func smallScrypt(
+        _ password: some Sequence<UInt8>, salt: some Sequence<UInt8>, cost: UInt64
+    ) -> [UInt8] {
+        precondition((2...16384).contains(cost) && cost.nonzeroBitCount == 1, "no cost of scrypt")
+        let (password, cost, step) = (Array(password), UInt32(cost), UInt32(8))
+        var block = pbkdf2(password, salt: Array(salt), rounds: 1, size: 1024)
+        oneScrypt.withLock { _ in
+            var room = [UInt32](repeating: 0, count: Int(max(1, cost / step)) * 256)
+            unsafe matriarch_romix(&block, cost, step, &room)
+        }
+        return pbkdf2(password, salt: block, rounds: 1)
+    }
+
     /// Plans that are made side by side would each take its memory.
     private static let oneScrypt = Mutex(())
 
-    /// PBKDF2 with HMAC-SHA-256: 32 bytes. SCRAM prescribes it.
+    /// PBKDF2 with HMAC-SHA-256: `size` bytes. SCRAM prescribes it.
     package static func pbkdf2(
-        _ password: some Sequence<UInt8>, salt: [UInt8], rounds: Int32
+        _ password: some Sequence<UInt8>, salt: [UInt8], rounds: Int32, size: Int32 = 32
     ) -> [UInt8] {
         let password = password.map { CChar(bitPattern: $0) }
-        return unsafe bytes(32) { output in
+        return unsafe bytes(size) { output in
             unsafe PKCS5_PBKDF2_HMAC(
-                password, Int32(password.count), salt, Int32(salt.count), rounds, EVP_sha256(), 32,
+                password, Int32(password.count), salt, Int32(salt.count), rounds, EVP_sha256(),
+                size,
                 output) == 1
         }
     }

@@ -28,7 +28,7 @@ struct WatchedServers: WatchedWorld {
             let servers = try ActingSession.open(desired)
             let world = WatchedServers(
                 entry: cluster.entry, secrets: secrets,
-                key: secrets.map { ContentKey(desired.name, $0) },
+                key: secrets.map { ContentKey(desired.name, $0, sparesMemory: true) },
                 servers: servers, notes: "\(folder)/\(desired.name).json", loop: loop)
             let isProofDue = await watcher.round(order, in: world)
             await servers.reading.close()
