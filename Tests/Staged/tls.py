@@ -1,4 +1,4 @@
-"""The certificates that an apply leaves on the servers of a manifest with `tls: { authority: managed }`.
+"""The certificates that an apply leaves on the servers of a manifest with `tls: { ca: managed }`.
 
 The CA's key is derived from its secret as the program derives it, so a plan accepts what is issued here.
 """

@@ -14,5 +14,5 @@ run: >-
 has:
   - is no longer planned
   - 'not applied yet: 3'
-  - 'already applied, by ci@runner at 2026-11-24T18:21:33Z'
+  - 'already applied by ci@runner at 2026-11-24T18:21:33Z'
   - 'applied: 0'

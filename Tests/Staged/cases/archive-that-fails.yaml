@@ -13,7 +13,7 @@ world:
         {"copies": 2, "waiting": 2, "archiving": {"file": "000000010000000000000001"}}
         archive ERROR: failed to upload: InvalidAccessKeyId: no such key
 run: matriarch plan cluster.yaml
-has: ["waits for the WAL archive of postgres-1, which fails: ERROR.*InvalidAccessKeyId"]
+has: ["waiting for WAL archiving on postgres-1, which is failing: ERROR.*InvalidAccessKeyId"]
 ---
 right: The corrected key is applied on top of what is there.
 before.yaml: { postgres: { environment: { AWS_ACCESS_KEY_ID: wrong } } }
@@ -31,4 +31,4 @@ world:
         archive ERROR: failed to upload: InvalidAccessKeyId: no such key
 run: matriarch plan cluster.yaml
 has: [postgres-2, AWS_ACCESS_KEY_ID, switchover]
-lacks: [In the way, left alone, archive-gap]
+lacks: ["^Blockers", member-left-alone, does not change the member, archive-gap]

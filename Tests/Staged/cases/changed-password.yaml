@@ -10,5 +10,5 @@ world:
         {"copies": 0}
         2026-12-22 22:14:03.123 UTC,,,28,,6b,8,,,,0,FATAL,08006,"could not connect to the primary server: connection to server at ""10.0.0.1"", port 5432 failed: FATAL:  password authentication failed for user ""standby""",,
 run: matriarch status cluster.yaml
-has: ["password authentication failed for user 'standby'", 'next +give standby the password.*password standby']
+has: ["password authentication failed for user 'standby'", 'next +reset the password of standby.*password standby']
 exit: 1

@@ -16,5 +16,5 @@ world:
               volumes: ["pg-1:/home/postgres/pgdata"]
 run: matriarch import root@192.0.2.1
 has: Consul
-lacks: move it there
+lacks: [move it there, the project has no etcd]
 exit: 1

@@ -16,5 +16,5 @@ world:
               volumes: ["postgres-2:/home/postgres/pgroot"]
           volumes: { postgres-2: {} }
 run: matriarch status cluster.yaml
-has: "the data of postgres-2 is in no volume"
+has: "the data of postgres-2 is not in a volume"
 exit: 1

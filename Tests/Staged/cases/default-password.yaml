@@ -30,5 +30,5 @@ world:
                 PATRONI_REPLICATION_PASSWORD: "${REPLICATION_PASSWORD}"
               volumes: ["pg:/home/postgres/pgdata"]
 run: matriarch plan cluster.yaml
-has: [In the way, PGPASSWORD_SUPERUSER is not set.*Spilo's manual]
-lacks: PGPASSWORD_SUPERUSER is another
+has: ["^Blockers", PGPASSWORD_SUPERUSER is not set.*Spilo's publicly documented default]
+lacks: PGPASSWORD_SUPERUSER differs

@@ -5,7 +5,7 @@ world: { applied: cluster.yaml }
 run: >-
   sh -c 'matriarch backup dump cluster.yaml -o shop.dump; echo "dump $?"; ls -A;
   matriarch backup load cluster.yaml cluster.yaml; echo "load $?"'
-has: [dump 1, "is no dump in pg_dump.s custom format", load 1]
+has: [dump 1, "is not in pg_dump.s custom format", load 1]
 lacks: shop.dump
 ---
 # --clean dropped tables without a question.
@@ -17,10 +17,10 @@ run: >-
   matriarch backup load cluster.yaml shop.dump --clean --accept data-loss < /dev/null; echo "unasked $?"'
 has:
   - "shop: load shop.dump .5 B. into the database shop, on the leader postgres-1"
-  - Each table and other object that the file contains is dropped first, with its present rows
-  - "shop: refused, as the plan needs --accept data-loss"
+  - Each table and other object that the file contains is dropped first, with its current rows
+  - "shop: refused because the plan requires --accept data-loss"
   - unaccepted 3
-  - "refused: there is no terminal to ask at. Use --yes to apply without a question"
+  - "refused: there is no terminal to ask for confirmation. Use --yes to apply without confirmation"
   - unasked 3
 ---
 right: A load that drops tables does not start while another command holds the cluster's lock.

@@ -19,7 +19,7 @@ world:
             etcd: { image: "quay.io/coreos/etcd:v3.5.33", environment: { ETCD_NAME: etcd-1, ETCD_DATA_DIR: /etcd-data }, volumes: ["etcd-1:/etcd-data"] }
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, ports: ["5433:5432", "8008:8008"], environment: { SCOPE: shop-prod, ETCD3_HOSTS: "etcd:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch plan cluster.yaml
-has: [In the way, "etcd-1: { node: a, service: etcd }"]
+has: ["^Blockers", "etcd-1: { node: a, service: etcd }"]
 lacks: "etcd-1 +on a +create"
 ---
 right: With these words it is the member that the manifest means.
@@ -43,4 +43,4 @@ world:
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, ports: ["5433:5432", "8008:8008"], environment: { SCOPE: shop-prod, ETCD3_HOSTS: "etcd:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch plan cluster.yaml
 has: 0 to remove
-lacks: [In the way, "recreate "]
+lacks: ["^Blockers", "recreate "]

@@ -25,5 +25,5 @@ run: >-
   printf "\nx-b: ["; yes "*a," | head -n 30000 | tr "\n" " "; echo "]"; } > big.yaml;
   timeout 60 matriarch validate big.yaml; echo "ended with $?";
   timeout 60 matriarch plan --without-secrets --servers-of cluster.yaml big.yaml; echo "ended with $?"'
-has: aliases repeat more than 10485760 bytes
-check: out.count("aliases repeat") == 2 and out.count("ended with 1") == 2
+has: aliases expand to more than 10485760 bytes
+check: out.count("aliases expand") == 2 and out.count("ended with 1") == 2

@@ -7,7 +7,7 @@ cluster.yaml:
     backup-secret-key: { env: APP_PASSWORD }
     backup-key: { env: AUTHORITY_SECRET }
   backups:
-    store:
+    storage:
       s3: { bucket: shop-backups, endpoint: "https://store.example:9000" }
       accessKey: { secret: backup-access-key }
       secretKey: { secret: backup-secret-key }

@@ -1,6 +1,6 @@
 # docs/network.md: every server's certificates are past two thirds of their lifetime.
 right: The plan renews the certificates, and recreates nothing.
-cluster.yaml: { secrets: { authority: { env: AUTHORITY_SECRET } }, tls: { authority: managed } }
+cluster.yaml: { secrets: { authority: { env: AUTHORITY_SECRET } }, tls: { ca: managed } }
 world:
   applied: cluster.yaml
   certificates: true

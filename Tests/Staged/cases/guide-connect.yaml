@@ -9,7 +9,7 @@ before.yaml: &before
   etcd: { members: { etcd-1: { node: db-1 }, etcd-2: { node: db-2 }, etcd-3: { node: db-3 } } }
   haproxy: { nodes: [db-1, db-2, db-3] }
   secrets: { authority: { env: AUTHORITY_SECRET }, app: { env: APP_PASSWORD } }
-  tls: { authority: managed }
+  tls: { ca: managed }
   postgres:
     members: &members { postgres-1: { node: db-1 }, postgres-2: { node: db-2 }, postgres-3: { node: db-3 } }
 cluster.yaml:

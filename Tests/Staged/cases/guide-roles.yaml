@@ -18,7 +18,7 @@ cluster.yaml:
     databases: { shop: { owner: shop, extensions: [pgcrypto] } }
     roles:
       shop: { password: { secret: shop } }
-      web: { password: { secret: web }, writes: [shop], connections: 50 }
+      web: { password: { secret: web }, writes: [shop], connectionLimit: 50 }
       reports: { password: { secret: reports }, reads: [shop] }
 world:
   applied: before.yaml

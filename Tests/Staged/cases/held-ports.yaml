@@ -7,7 +7,7 @@ world:
     b: { address: 192.0.2.2, private: 10.0.0.2 }
     c: { address: 192.0.2.3, private: 10.0.0.3 }
 run: matriarch plan cluster.yaml
-has: [In the way, haproxy on a, port 5000 is held by the container site-web-1]
+has: ["^Blockers", haproxy on a, port 5000 is in use by the container site-web-1]
 ---
 right: Nor does a member that runs move to a port that another container has.
 before.yaml: {}
@@ -16,7 +16,7 @@ world:
   applied: before.yaml
   servers: { b: { projects: { site: { services: { web: { image: "registry.example/web:1.4", ports: ["6433:80"] } } } } } }
 run: matriarch plan cluster.yaml
-has: [In the way, postgres-2 on b, port 6433 is held by the container site-web-1]
+has: ["^Blockers", postgres-2 on b, port 6433 is in use by the container site-web-1]
 ---
 right: Nor is a port free that a program outside docker has.
 cluster.yaml: { project: { name: shop } }
@@ -26,7 +26,7 @@ world:
     b: { address: 192.0.2.2, private: 10.0.0.2 }
     c: { address: 192.0.2.3, private: 10.0.0.3 }
 run: matriarch plan cluster.yaml
-has: [In the way, haproxy on a, port 5000 is held by the program nginx]
+has: ["^Blockers", haproxy on a, port 5000 is in use by the program nginx]
 lacks: sshd
 ---
 right: Somebody's own Postgres is told before an empty cluster begins beside it.
@@ -37,7 +37,7 @@ world:
     b: { address: 192.0.2.2, private: 10.0.0.2, projects: { site: { services: { db: { image: "postgres:17" } } } } }
     c: { address: 192.0.2.3, private: 10.0.0.3 }
 run: matriarch plan cluster.yaml
-has: [In the way, "the program postgres on a, the container site-db-1 on b", "project: \\{ name: shop \\}"]
+has: ["^Blockers", "the program postgres on a, the container site-db-1 on b", "project: \\{ name: shop \\}"]
 lacks: bootstrap the cluster
 ---
 right: Who says that the new cluster is another one gets it.
@@ -49,4 +49,4 @@ world:
     c: { address: 192.0.2.3, private: 10.0.0.3 }
 run: matriarch plan cluster.yaml
 has: bootstrap the cluster
-lacks: In the way
+lacks: "^Blockers"

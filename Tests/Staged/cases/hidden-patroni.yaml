@@ -21,7 +21,7 @@ world:
               network_mode: host
               environment: { SCOPE: shop, ETCD3_HOSTS: "192.0.2.1:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }
 run: matriarch plan cluster.yaml
-has: [In the way, db on a, "members: { db: { node: a } }"]
+has: ["^Blockers", db on a, "members: { db: { node: a } }"]
 lacks: [bootstrap the cluster, accept adopt]
 ---
 right: An image of another name hides nothing either, as its Patroni answers.
@@ -42,7 +42,7 @@ world:
           services:
             db: { image: "registry.example/ha-db:7", network_mode: host, environment: { SCOPE: shop } }
 run: matriarch plan cluster.yaml
-has: [In the way, Patroni of the cluster shop answers]
+has: ["^Blockers", a Patroni instance of cluster shop responds]
 lacks: bootstrap the cluster
 ---
 right: A container of another kind does not keep the cluster from its first start.
@@ -54,4 +54,4 @@ world:
     c: { address: 192.0.2.3, private: 10.0.0.3 }
 run: matriarch plan cluster.yaml
 has: bootstrap the cluster
-lacks: [In the way, docker volume rm]
+lacks: ["^Blockers", docker volume rm]

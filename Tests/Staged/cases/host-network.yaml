@@ -24,8 +24,8 @@ world:
       projects: { stack: { services: { spilo: *spilo, etcd: { <<: *etcd, environment: { ETCD_NAME: etcd3, ETCD_DATA_DIR: /data, ETCD_ADVERTISE_CLIENT_URLS: "http://10.0.0.3:2379", ETCD_INITIAL_ADVERTISE_PEER_URLS: "http://10.0.0.3:2380", ETCD_AUTO_COMPACTION_RETENTION: 1h } } } } }
 run: >-
   sh -c 'matriarch import root@10.0.0.1 --node root@10.0.0.2 --node root@10.0.0.3 --yes -o found.yaml 2> log; cat log; eval "$(grep "^  export" log)"; matriarch plan found.yaml'
-has: 3 members of Postgres
-lacks: [In the way, by hand]
+has: 3 PostgreSQL members
+lacks: ["^Blockers", manually]
 ---
 right: A new container would be open past the server's firewall, so its ports have to be closed with it.
 world:
@@ -53,4 +53,4 @@ run: >-
   sh -c 'matriarch import root@10.0.0.1 --node root@10.0.0.2 --node root@10.0.0.3 --yes -o found.yaml 2> log;
   eval "$(grep "^  export" log)"; sed -i s/3.3-p1/3.3-p3/ found.yaml; matriarch plan found.yaml;
   matriarch plan found.yaml --accept close-ports'
-check: out.count("past the server's own firewall") == 1 and out.count("Plan for") == 2
+check: out.count("bypassing the server's own firewall") == 1 and out.count("Plan for") == 2

@@ -65,13 +65,13 @@ run: >-
   matriarch plan found.yaml'
 has:
   - 10.0.0.2 .etcd-2, postgres-2
-  - "shop: 3 servers, 3 members of Postgres, 3 members of etcd"
+  - "shop: 3 servers, 3 PostgreSQL members, 3 etcd members"
   - "project: { name: pg, directory: /opt/pg }"
   - "export SUPERUSER_PASSWORD=.*printenv PGPASSWORD_SUPERUSER"
   - "postgres-1: { node: a, ports: { postgres: 5432, patroni: 8008 } }"
   - "clonefrom: true"
   - 0 to remove
-lacks: [In the way, "postgres-. .*recreate ", "etcd-. .*recreate ", "new member"]
+lacks: ["^Blockers", "postgres-. .*recreate ", "etcd-. .*recreate ", "new member"]
 ---
 right: Without a terminal nobody is asked, so no other server is reached, and no file is written.
 world:
@@ -124,8 +124,8 @@ has:
   - "etcd-a: { node: a, service: etcd }"
   - "pg-a: { node: a, service: patroni, ports: { postgres: 5432"
   - "pg-b: { node: b, service: patroni"
-  - Patroni remembers pg-c
-lacks: [bootstrap the cluster, In the way, "recreate "]
+  - Patroni's history lists pg-c as a former leader
+lacks: [bootstrap the cluster, "^Blockers", "recreate "]
 ---
 # One server: no hostname, a network of somebody's, names of containers, an image of one's own, a proxy on the
 # server's network, a job that ended, and an application with secrets.
@@ -159,12 +159,12 @@ has:
   - "database: crm"
   - largest of crm, metrics
   - "container_name: pg"
-  - "services.tool is left out: it has privileged: true"
-  - services.proxy is left out
-  - migrate has done its work
+  - "services.tool is omitted: it has privileged: true"
+  - services.proxy is omitted
+  - migrate has exited successfully
   - "app-password.encoded"
   - "network: crm_back }"
-lacks: [pw-of-the-app, bootstrap the cluster, In the way]
+lacks: [pw-of-the-app, bootstrap the cluster, "^Blockers"]
 ---
 right: A server without a cluster gets a manifest that plans one, with its private address and free ports.
 world:
@@ -174,11 +174,11 @@ world:
     c: { address: 203.0.113.3, private: 10.0.0.3 }
 run: sh -c "matriarch import root@203.0.113.1; matriarch init root@203.0.113.1 root@203.0.113.2 root@203.0.113.3 --name shop -o new.yaml && cat new.yaml && matriarch plan new.yaml"
 has:
-  - no Patroni runs there
+  - Patroni is not running on the given servers
   - "b: { address: 203.0.113.2, privateAddress: 10.0.0.2, ssh: { user: root } }"
   - "ports: { write: 5001, read: 5002, stats: 7000 }"
   - bootstrap the cluster
-lacks: In the way
+lacks: "^Blockers"
 exit: 0
 ---
 right: A cluster whose manifest was lost gets it back, and nothing differs.
@@ -219,8 +219,8 @@ world:
 run: >-
   sh -c 'matriarch import root@192.0.2.1 -o found.yaml 2> log; cat log found.yaml; eval "$(grep "^  export" log)";
   matriarch plan found.yaml'
-has: ["1 member of Postgres", "  backup:", "perl -pe", "0 to change, 0 to remove"]
-lacks: [a%40b, "supabase:", "recreate ", In the way]
+has: ["1 PostgreSQL member", "  backup:", "perl -pe", "0 to change, 0 to remove"]
+lacks: [a%40b, "supabase:", "recreate ", "^Blockers"]
 ---
 # The first server's file was copied, and only the hostname was changed.
 right: Members whose services all have the first one's name keep them, and get the names that Patroni knows.
@@ -250,7 +250,7 @@ has:
   - "postgres-1: { node: a, service: postgres-1, ports: { postgres: 5432"
   - "postgres-2: { node: b, service: postgres-1, ports: { postgres: 5432"
   - "postgres-2 +on b +remove"
-lacks: [bootstrap the cluster, In the way, "recreate ", new member]
+lacks: [bootstrap the cluster, "^Blockers", "recreate ", new member]
 ---
 # What people write into compose files, made up. No name tells of most of them.
 right: No secret is in the manifest, whatever its variable is called, and what stayed as text is listed.
@@ -327,10 +327,10 @@ has:
   - "routers.app.rule: .Host"
   - "BACKUP_SCHEDULE: \"0 1"
   - "shared_buffers: 2GB"
-  - "services.cache is left out: its command may have a secret .see --admin-pw"
-  - "services.gate is left out: its command may have a secret .see --auth"
+  - "services.cache is omitted: its command may contain a secret .see --admin-pw"
+  - "services.gate is omitted: its command may contain a secret .see --auth"
   - "every 30s"
-  - "Read them before you commit it"
+  - "Review them before you commit the file"
   - "- services.app: .*environment.SITE"
   - "0 to change, 0 to remove"
-lacks: ["made-?up", JBSWY3DP, 0123456789abcdef, bWFkZXVw, x4711y, "recreate ", In the way]
+lacks: ["made-?up", JBSWY3DP, 0123456789abcdef, bWFkZXVw, x4711y, "recreate ", "^Blockers"]

@@ -3,13 +3,13 @@ right: A certificate of an RSA key logs in, or the message says which libssh2 is
 cluster.yaml: {}
 world: { applied: cluster.yaml, login: rsa certificate }
 run: matriarch status cluster.yaml
-has: shop is healthy|libssh2 1\.(9|10)\.\d+ can use certificates of ecdsa keys only
+has: shop is healthy|libssh2 1\.(9|10)\.\d+ supports certificates only for ecdsa keys
 ---
 right: So does one of an Ed25519 key.
 cluster.yaml: {}
 world: { applied: cluster.yaml, login: ed25519 certificate }
 run: matriarch status cluster.yaml
-has: shop is healthy|libssh2 1\.(9|10)\.\d+ can use certificates of ecdsa keys only
+has: shop is healthy|libssh2 1\.(9|10)\.\d+ supports certificates only for ecdsa keys
 ---
 right: One of an ECDSA key logs in with every libssh2.
 cluster.yaml: {}

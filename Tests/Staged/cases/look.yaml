@@ -18,7 +18,7 @@ run: >-
   play look env SUPERUSER_PASSWORD=a-long-password REPLICATION_PASSWORD=another-password
   PATRONI_PASSWORD=a-third-password matriarch apply cluster.yaml --yes
 has:
-  - "a: the login shell ended.* before it started.*it can run nothing else: use another key"
+  - "a: the login shell exited.* before it started.*the key cannot run other commands: use another key"
   - "b .*the login failed: .* was refused by the server"
   - "not everything could be checked: a, b, c"
 exit: 1
@@ -28,7 +28,7 @@ main.yaml: {}
 cluster.yaml: { nodes: { b: { address: 192.0.2.9 } } }
 world: { applied: main.yaml }
 run: play look sh -c 'ssh -T lookout <cluster.yaml'
-has: "b could not be checked.*its address or login is not the reviewed manifest's, so it was not asked"
+has: "b could not be checked.*its address or login differs from the reviewed manifest, so it was not contacted"
 lacks: No changes\. shop matches
 exit: 1
 ---

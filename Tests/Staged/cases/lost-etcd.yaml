@@ -24,7 +24,7 @@ world:
     c: { containers: { etcd-3: { state: lost }, postgres-3: { state: gone } } }
   patroni: { leader: nobody, members: { postgres-1: &lost { dcs_last_seen: 1000 }, postgres-2: *lost } }
 run: matriarch plan cluster.yaml
-has: [postgres-3 may have rows that it lacks, needs --accept data-loss]
+has: [postgres-3 may have rows that this member lacks, requires --accept data-loss]
 ---
 # An apply was cut off after it had held postgres-2 and postgres-3 back.
 right: They do not start beside postgres-1, which would drop what only it has.
@@ -50,7 +50,7 @@ world:
     c: { containers: { postgres-3: { state: exited } } }
   patroni: { leader: nobody, members: { postgres-1: { dcs_last_seen: 1000 } } }
 run: matriarch plan cluster.yaml
-has: matriarch recover cluster.yaml --dry-run shows what postgres-2, postgres-3 may have
+has: matriarch recover cluster.yaml --dry-run shows whether postgres-1 lacks any data that exists on postgres-2, postgres-3
 ---
 right: That command brings the newest data back, and nothing is lost.
 cluster.yaml: {}
@@ -76,5 +76,5 @@ world:
     c: { containers: { etcd-3: { state: lost }, postgres-3: *held } }
   patroni: { leader: nobody, members: { postgres-1: { dcs_last_seen: 1000 } } }
 run: matriarch recover cluster.yaml --dry-run
-has: [nothing that postgres-1 lacks, it makes etcd anew]
+has: [nothing that postgres-1 lacks, which recreates etcd]
 exit: 3

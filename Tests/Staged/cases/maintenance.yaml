@@ -5,7 +5,7 @@ world:
   applied: cluster.yaml
   servers: { c: { rests: 600, containers: { etcd-3: &off { state: exited, exit: 0 }, postgres-3: *off } } }
 run: matriarch plan cluster.yaml --detailed-exitcode
-has: ["c has been in maintenance since .*, and is left alone. Next: when the work there is done: matriarch maintain cluster.yaml c --done"]
+has: ["c has been in maintenance since .*, so plans skip it. Next: when the maintenance is finished, run: matriarch maintain cluster.yaml c --done"]
 lacks: [start, could not be checked]
 exit: 0
 ---

@@ -6,7 +6,7 @@ world:
   docker:
     copies: "refused psql: error: connection to server at 10.0.0.1, port 5432 failed: Connection refused"
 run: matriarch rebuild cluster.yaml postgres-2 --dry-run
-has: ["postgres-2 cannot copy postgres-1: Connection refused"]
+has: ["postgres-2 cannot clone postgres-1: Connection refused"]
 lacks: reinitialize
 exit: 3
 ---

@@ -5,7 +5,7 @@ world:
   applied: cluster.yaml
   docker: { activity: { postgres-1: '{"archives": false}' } }
 run: matriarch status cluster.yaml
-has: [shop is degraded.*postgres-1 archives nothing.*WALE_S3_PREFIX]
+has: [shop is degraded.*postgres-1 is not archiving WAL.*WALE_S3_PREFIX]
 lacks: is healthy
 exit: 1
 ---
@@ -17,7 +17,7 @@ world:
     activity:
       postgres-1: '{"archives": true, "archiving": {"file": "000000010000000000000007", "seconds": 7200}}'
 run: matriarch status cluster.yaml
-has: has archived nothing for 2 h,.*000000010000000000000007
+has: has archived no WAL for 2 h,.*000000010000000000000007
 exit: 1
 ---
 right: Where it works nothing is said.
@@ -35,7 +35,7 @@ world:
   applied: cluster.yaml
   docker: { activity: { postgres-1: '{"archives": false}' } }
 run: matriarch verify cluster.yaml
-has: postgres-1 archives nothing.*WALE_S3_PREFIX
+has: postgres-1 is not archiving WAL.*WALE_S3_PREFIX
 exit: 1
 ---
 right: Before the update `validate` names the variable that takes its place.

@@ -38,7 +38,7 @@ world:
             before: { image: "ghcr.io/zalando/spilo-17:4.0-p3", volumes: ["postgres-1:/home/postgres/pgdata"] }
       containers: { before: { state: gone } }
 run: matriarch plan cluster.yaml
-has: [In the way, "postgres-1 in pgdata, and not in postgres-1", cd /srv/shop && docker compose stop.*all are down.*docker compose up -d]
+has: ["^Blockers", "postgres-1 uses pgdata instead of postgres-1", cd /srv/shop && docker compose stop.*all are down.*docker compose up -d]
 ---
 right: Where its volume has the name that Matriarch's file has, too, the plan only asks for an end of the old file.
 cluster.yaml: { project: { name: shop, directory: /srv/shop } }
@@ -63,4 +63,4 @@ world:
               volumes: ["postgres-3:/home/postgres/pgdata"]
 run: matriarch plan cluster.yaml
 has: [remove the old compose files.*/opt/shop, would not start postgres-3 on c.*--restart unless-stopped]
-lacks: data is elsewhere
+lacks: data location has changed

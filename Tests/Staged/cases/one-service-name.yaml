@@ -49,8 +49,8 @@ world:
                 RESTAPI_CONNECT_ADDRESS: "10.0.0.2:8008"
                 PG_CONNECT_ADDRESS: "10.0.0.2:5432"
 run: matriarch status cluster.yaml
-has: [pg-1 leads, "pg-2 +b +replica +streaming", 2 of 2 votes, "etcd-2: { node: b, service: etcd }"]
-lacks: [shop is down, writes to nobody, docker rm]
+has: [pg-1 is the leader, "pg-2 +b +replica +streaming", 2 of 2 members healthy, "etcd-2: { node: b, service: etcd }"]
+lacks: [shop is down, writes to no member, docker rm]
 ---
 right: Once the manifest has that, the members are taken over as they run.
 cluster.yaml:
@@ -106,11 +106,11 @@ world:
                 PG_CONNECT_ADDRESS: "10.0.0.2:5432"
 run: matriarch plan cluster.yaml
 has: [adopt, 0 to remove]
-lacks: [In the way, "recreate ", bootstrap the cluster]
+lacks: ["^Blockers", "recreate ", bootstrap the cluster]
 ---
 right: Where nobody leads, the cluster is down.
 cluster.yaml: {}
 world: { applied: cluster.yaml, patroni: { leader: nobody } }
 run: matriarch status cluster.yaml
-has: [shop is down, nobody can write]
+has: [shop is down, writes are failing]
 exit: 1

@@ -43,4 +43,4 @@ run: >-
   sh -c 'matriarch import root@192.0.2.1 -o found.yaml 2> log; cat log found.yaml; eval "$(grep "^  export" log)";
   test "$REPLICATION_PASSWORD" = from-a-file-2 && echo read; matriarch plan found.yaml'
 has: ["replicationUser: replicator", "(?m)^read$"]
-lacks: [from-a-file, "recreate ", In the way]
+lacks: [from-a-file, "recreate ", "^Blockers"]

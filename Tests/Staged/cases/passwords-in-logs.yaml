@@ -70,7 +70,7 @@ world:
             - "STATEMENT:  alter role app password 'Sunny-Harbor-43'"
             - "STATEMENT:  insert into users values ('Ada')"
 run: sh -c "matriarch report cluster.yaml -o saved.tar; tar -xOf saved.tar"
-has: ['Removed: passwords, SQL statements and values of rows', 'Key .email.=.….', 'alter role …', 'insert into …', 'logs/postgres-1.log +its log']
+has: ['Removed: passwords, SQL statements and row values', 'Key .email.=.….', 'alter role …', 'insert into …', 'logs/postgres-1.log +container log']
 lacks: [Sunny, Harbor, "\\x1b", "'Ada'|ada@"]
 ---
 right: Whoever asks for the statements gets them, without their passwords.

@@ -3,7 +3,7 @@ right: Nobody would take over, so that is the verdict, with the way to end it.
 cluster.yaml: {}
 world: { applied: cluster.yaml, patroni: { pause: true } }
 run: matriarch status cluster.yaml
-has: ["next failure may stop it: Patroni is paused", postgres-1 leads, "next +when the work.*matriarch resume cluster.yaml"]
+has: ["needs urgent attention: Patroni is paused", postgres-1 is the leader, "next +when the manual work.*matriarch resume cluster.yaml"]
 lacks: is healthy
 exit: 1
 ---

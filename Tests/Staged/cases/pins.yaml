@@ -6,7 +6,7 @@ world: { applied: before.yaml, docker: { registry: { "ghcr.io/zalando/spilo-17:4
 run: >-
   sh -c 'matriarch plan cluster.yaml -o plan.json > /dev/null; grep -A1 -e \"images\" -e host_key plan.json;
   sed -i "/4.0-p9\": /s/sha256:..../sha256:0000/" plan.json; matriarch apply cluster.yaml --plan plan.json --yes'
-has: ['4.0-p9": "sha256:', 'host_key": "ssh-ed25519 SHA256:', "the image .*4.0-p9 was .*sha256:0000.*, and is .* now"]
+has: ['4.0-p9": "sha256:', 'host_key": "ssh-ed25519 SHA256:', "the image .*4.0-p9 was .*sha256:0000.*, and is now .*sha256:"]
 exit: 3
 ---
 right: A server that shows another key than at the review is refused, also where this machine trusts that key.
@@ -24,4 +24,4 @@ before.yaml: {}
 cluster.yaml: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }
 world: { applied: before.yaml }
 run: matriarch plan cluster.yaml
-has: no registry told the digest of .*4.0-p9
+has: the registry returned no digest for .*4.0-p9

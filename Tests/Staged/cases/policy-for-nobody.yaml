@@ -9,7 +9,7 @@ policy.yaml:
   clusters: { shop-prod: { windows: { deny: 2020-01-01..2099-01-01 } } }
 world: { applied: before.yaml }
 run: matriarch watch cluster.yaml --policy policy.yaml --once --state state
-has: [the policy has terms for shop-prod, is not applied]
+has: [the policy has settings for shop-prod, is not applied]
 lacks: recreate
 exit: 1
 ---
@@ -18,5 +18,5 @@ cluster.yaml: {}
 policy.yaml: { apiVersion: matriarch/v1, kind: Policy, clusters: { shop-prod: { apply: never } } }
 world: { applied: cluster.yaml }
 run: sh -c 'mkdir clusters; cp cluster.yaml clusters; matriarch plan clusters --policy policy.yaml'
-has: "warning: the policy has terms for shop-prod, but no manifest declares such a cluster"
+has: "warning: the policy has settings for shop-prod, but no manifest declares such a cluster"
 exit: 0

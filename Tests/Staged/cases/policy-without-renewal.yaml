@@ -4,4 +4,4 @@ cluster.yaml: { haproxy: null, secrets: { authority: { env: AUTHORITY_SECRET } }
 policy.yaml: { apiVersion: matriarch/v1, kind: Policy, apply: never }
 world: { applied: cluster.yaml }
 run: matriarch watch cluster.yaml --policy policy.yaml --state state --once
-has: "warning: this controller does not renew the certificates of shop, because it applies nothing to this cluster"
+has: "warning: this controller does not renew the certificates of shop, because it does not apply changes to this cluster"

@@ -24,5 +24,5 @@ world:
         {"copies": 0}
         2026-12-22 22:14:03.123 UTC,,,28,,6b,8,,,,0,FATAL,08006,"could not connect to the primary server: timeout",,
 run: matriarch plan cluster.yaml --without-secrets
-has: postgres-3 is running
+has: ["postgres-3 .*it is running but not streaming", 'shop is degraded \[replica-not-streaming\]']
 lacks: could not connect

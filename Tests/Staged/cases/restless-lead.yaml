@@ -9,7 +9,7 @@ world:
     members: { postgres-1: { timeline: 31 }, postgres-2: { timeline: 31 }, postgres-3: { timeline: 31 } }
   docker: { activity: { postgres-1: '{"reign": 200}' } }
 run: matriarch status cluster.yaml
-has: ["next failure may stop it: the lead has moved 29 times in the last 3 hours|the lead has moved 30 times", "next +see what etcd said then: matriarch logs cluster.yaml postgres etcd --grep leader"]
+has: ["needs urgent attention: the leader has changed 29 times in the last 3 hours|the leader has changed 30 times", "next +check the logs around those changes: matriarch logs cluster.yaml postgres etcd --grep leader"]
 lacks: is healthy
 ---
 right: Who moved it by hand some days ago has a healthy cluster.

@@ -10,7 +10,7 @@ world:
         {"copies": 0}
         2026-12-22 22:14:03.123 UTC,,,28,,6b,8,,,,0,FATAL,55000,"could not start WAL streaming: ERROR:  can no longer access replication slot ""postgres_3""",,
 run: matriarch plan cluster.yaml
-has: ["replication slot.*drop the slot of postgres-3"]
+has: ["replication slot.*drop and recreate the slot of postgres-3"]
 lacks: [restart, reinitialize, data-loss]
 ---
 right: A slot that fills the disk of a replica is dropped there. The leader may have another one of that name.

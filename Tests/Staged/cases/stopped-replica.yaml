@@ -12,5 +12,5 @@ cluster.yaml:
     members: { postgres-1: { node: db-1 }, postgres-2: { node: db-2 }, postgres-3: { node: db-3 } }
 world: { applied: cluster.yaml, servers: { db-3: { containers: { postgres-3: { state: exited, exit: 137 } } } } }
 run: matriarch status cluster.yaml
-has: "^shop is degraded: postgres-3 does not run"
+has: "^shop is degraded: postgres-3 is not running"
 exit: 1

@@ -7,4 +7,4 @@ run: >-
   matriarch run cluster.yaml postgres-1 -- cat < there > back && cmp there back && echo the same;
   matriarch run cluster.yaml postgres-1 -- sh -c "echo wrong >&2; exit 7" 2> errors; echo $? $(cat errors);
   { matriarch run cluster.yaml postgres-1 -- yes; echo "ended with $?" >&2; } | head -n 1'
-has: [the same, 7 wrong, "cut short here: writing what it printed: Broken pipe", ended with 1]
+has: [the same, 7 wrong, "interrupted by a local error: writing the command's output: Broken pipe", ended with 1]

@@ -6,7 +6,7 @@ cluster.yaml:
   postgres: { members: { postgres-3: { node: d } } }
 world: { applied: before.yaml, servers: { c: { names: [new-d.example] } } }
 run: matriarch plan cluster.yaml
-has: [In the way, c and d, they are one server]
+has: ["^Blockers", c and d, these nodes are the same server]
 lacks: [no longer in the manifest, create, reload]
 ---
 right: An apply refuses at once, and does not wait for its own lock.
@@ -17,7 +17,7 @@ cluster.yaml:
 world: { applied: before.yaml, servers: { c: { names: [new-d.example] } } }
 run: matriarch apply --yes cluster.yaml
 has: c and d.* one server
-lacks: lock
+lacks: (?<!b)lock
 exit: 3
 ---
 right: The cluster itself is well.
@@ -27,7 +27,7 @@ cluster.yaml:
   postgres: { members: { postgres-3: { node: d } } }
 world: { applied: before.yaml, servers: { c: { names: [new-d.example] } } }
 run: matriarch status cluster.yaml
-has: [postgres-1 leads, c and d.* one server]
+has: [postgres-1 is the leader, c and d.* one server]
 lacks: is down
 ---
 right: A replica on a server of its own is added.
@@ -40,4 +40,4 @@ world:
   servers: { d: { address: 192.0.2.4, private: 10.0.0.4, names: [new-d.example] } }
 run: matriarch plan cluster.yaml
 has: postgres-3 .*add replica
-lacks: [In the way, no longer in the manifest]
+lacks: ["^Blockers", no longer in the manifest]

@@ -19,7 +19,7 @@ world:
 run: >-
   sh -c 'matriarch import root@192.0.2.1 -o found.yaml 2> log; eval "$(grep "^  export" log)"; matriarch plan found.yaml'
 has: Plan for crm|No changes
-lacks: ['pg-\d .*recreate ', In the way, '→ (.*, )?\d+:5432']
+lacks: ['pg-\d .*recreate ', "^Blockers", '→ (.*, )?\d+:5432']
 ---
 right: An HAProxy that is open to everybody stays open, and the members stay unpublished.
 world:
@@ -45,4 +45,4 @@ world:
 run: >-
   sh -c 'matriarch import root@192.0.2.1 -o found.yaml 2> log; eval "$(grep "^  export" log)"; cat found.yaml; matriarch plan found.yaml'
 has: ['privateAddress: 127.0.0.1', 'exposeClients: true', Plan for crm]
-lacks: ['pg-\d .*recreate ', In the way]
+lacks: ['pg-\d .*recreate ', "^Blockers"]

@@ -9,7 +9,7 @@ world:
         {"copies": 0}
         {"settings" : {"work_mem" : {"value" : "64", "unit" : "kB"}, "jit" : {"value" : "off", "unit" : null}}}
 run: matriarch plan cluster.yaml
-has: ["work_mem: declared 16, Postgres uses 64kB", "max_conections: declared 300, and Postgres does not know it", still differs from the manifest]
+has: ["work_mem: declared 16, but PostgreSQL uses 64kB", "max_conections: declared 300, but PostgreSQL does not recognize the parameter", still differs from the manifest]
 lacks: [shop matches the manifest, "jit:"]
 exit: 0
 ---

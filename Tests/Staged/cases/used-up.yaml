@@ -5,7 +5,7 @@ world:
   applied: cluster.yaml
   docker: { activity: { postgres-1: '{"connections": {"open": 97, "allowed": 97}}' } }
 run: matriarch status cluster.yaml
-has: "next failure may stop it: postgres-1 refuses clients: 97 of 97 connections are taken"
+has: "shop is refusing connections: postgres-1 is refusing clients: 97 of 97 connections are in use"
 exit: 1
 ---
 right: verify finds it, too.
@@ -14,7 +14,7 @@ world:
   applied: cluster.yaml
   docker: { activity: { postgres-1: '{"connections": {"open": 97, "allowed": 97}}' } }
 run: matriarch verify cluster.yaml
-has: no +clients get connections +postgres-1 refuses clients
+has: no +connections are available +postgres-1 is refusing clients
 exit: 1
 ---
 right: An old transaction is no fault yet, and wakes nobody.
@@ -25,7 +25,7 @@ world:
     activity:
       postgres-1: '{"oldest": {"seconds": 9000, "user": "etl", "application": "nightly", "pid": 71}}'
 run: matriarch status cluster.yaml
-has: ["needs attention: a transaction of etl", "next +if nobody needs it.*matriarch psql cluster.yaml: SELECT pg_terminate_backend.71."]
+has: ["needs attention: a transaction by etl", "next +if the transaction is not needed.*matriarch psql cluster.yaml: SELECT pg_terminate_backend.71."]
 exit: 0
 ---
 right: Sessions that wait for an application's own lock are no trouble.

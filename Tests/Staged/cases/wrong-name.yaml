@@ -19,7 +19,7 @@ world:
             etcd-1: { image: "quay.io/coreos/etcd:v3.5.33", environment: { ETCD_NAME: etcd-1, ETCD_DATA_DIR: /etcd-data }, volumes: ["etcd-1:/etcd-data"] }
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, ports: ["5433:5432", "8008:8008"], environment: { SCOPE: shop-prod, ETCD3_HOSTS: "etcd-1:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch plan cluster.yaml
-has: [In the way, "name: shop-prod", "project: { name: store, directory: /opt/store }"]
+has: ["^Blockers", "name: shop-prod", "project: { name: store, directory: /opt/store }"]
 lacks: bootstrap the cluster
 ---
 right: The same where the project is right and the name is not.
@@ -41,7 +41,7 @@ world:
             etcd-1: { image: "quay.io/coreos/etcd:v3.5.33", environment: { ETCD_NAME: etcd-1, ETCD_DATA_DIR: /etcd-data }, volumes: ["etcd-1:/etcd-data"] }
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, ports: ["5433:5432", "8008:8008"], environment: { SCOPE: shop-prod, ETCD3_HOSTS: "etcd-1:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch plan cluster.yaml
-has: [In the way, "name: shop-prod", "project: { name: store, directory: /opt/store }"]
+has: ["^Blockers", "name: shop-prod", "project: { name: store, directory: /opt/store }"]
 lacks: bootstrap the cluster
 ---
 right: The same where only the name was changed, as if that were all.
@@ -63,8 +63,8 @@ world:
             etcd-1: { image: "quay.io/coreos/etcd:v3.5.33", environment: { ETCD_NAME: etcd-1, ETCD_DATA_DIR: /etcd-data }, volumes: ["etcd-1:/etcd-data"] }
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, ports: ["5433:5432", "8008:8008"], environment: { SCOPE: shop-prod, ETCD3_HOSTS: "etcd-1:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch plan cluster.yaml
-has: [In the way, "project: { name: store, directory: /opt/store }"]
-lacks: [bootstrap the cluster, "write name:"]
+has: ["^Blockers", "project: { name: store, directory: /opt/store }"]
+lacks: [bootstrap the cluster, "set name:"]
 ---
 right: With both lines it is this cluster.
 cluster.yaml:
@@ -86,7 +86,7 @@ world:
             etcd-1: { image: "quay.io/coreos/etcd:v3.5.33", environment: { ETCD_NAME: etcd-1, ETCD_DATA_DIR: /etcd-data }, volumes: ["etcd-1:/etcd-data"] }
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, ports: ["5433:5432", "8008:8008"], environment: { SCOPE: shop-prod, ETCD3_HOSTS: "etcd-1:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch status cluster.yaml
-has: [shop-prod is healthy, postgres-1 leads]
+has: [shop-prod is healthy, postgres-1 is the leader]
 ---
 right: A new cluster begins beside it when the manifest says that it is another one.
 cluster.yaml:
@@ -109,7 +109,7 @@ world:
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, ports: ["5433:5432", "8008:8008"], environment: { SCOPE: shop-prod, ETCD3_HOSTS: "etcd-1:2379", PGPASSWORD_SUPERUSER: "${SUPERUSER_PASSWORD}", PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}" }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch plan cluster.yaml
 has: bootstrap the cluster
-lacks: In the way
+lacks: "^Blockers"
 ---
 right: One that somebody stopped is there, too.
 cluster.yaml:
@@ -130,5 +130,5 @@ world:
           services:
             postgres-1: { image: "ghcr.io/zalando/spilo-17:4.0-p3", hostname: postgres-1, environment: { SCOPE: shop-prod }, volumes: ["postgres-1:/home/postgres/pgdata"] }
 run: matriarch plan cluster.yaml
-has: [In the way, "a Patroni cluster is here already, and stopped: store-postgres-1-1 on a"]
+has: ["^Blockers", "a stopped Patroni cluster already exists on these servers: store-postgres-1-1 on a"]
 lacks: bootstrap the cluster
