@@ -10,5 +10,5 @@ WHERE s.nspname = 'matriarch' AND (t.relkind <> 'r'
 OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = t.oid)
 OR EXISTS (SELECT FROM pg_rewrite WHERE ev_class = t.oid)
 OR EXISTS (SELECT FROM pg_inherits WHERE t.oid IN (inhrelid, inhparent))))
-THEN RAISE 'somebody else made or changed matriarch.verify, so no row was written'; END IF;
+THEN RAISE 'another user created or changed matriarch.verify, so no row was written'; END IF;
 END $$; SELECT count(*) FROM matriarch.verify WHERE id = 'a1'

@@ -16,7 +16,7 @@ WHERE s.nspname = 'matriarch' AND (t.relkind <> 'r'
 OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = t.oid)
 OR EXISTS (SELECT FROM pg_rewrite WHERE ev_class = t.oid)
 OR EXISTS (SELECT FROM pg_inherits WHERE t.oid IN (inhrelid, inhparent))))
-THEN RAISE 'somebody else made or changed matriarch.verify, so no row was written'; END IF;
+THEN RAISE 'another user created or changed matriarch.verify, so no row was written'; END IF;
 END $$;
 CREATE TABLE IF NOT EXISTS matriarch.verify (id text, at timestamptz DEFAULT now());
 BEGIN;
@@ -33,7 +33,7 @@ WHERE s.nspname = 'matriarch' AND (t.relkind <> 'r'
 OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = t.oid)
 OR EXISTS (SELECT FROM pg_rewrite WHERE ev_class = t.oid)
 OR EXISTS (SELECT FROM pg_inherits WHERE t.oid IN (inhrelid, inhparent))))
-THEN RAISE 'somebody else made or changed matriarch.verify, so no row was written'; END IF;
+THEN RAISE 'another user created or changed matriarch.verify, so no row was written'; END IF;
 END $$;
 DELETE FROM matriarch.verify WHERE at < now() - interval '1 hour';
 INSERT INTO matriarch.verify (id) VALUES ('a1');

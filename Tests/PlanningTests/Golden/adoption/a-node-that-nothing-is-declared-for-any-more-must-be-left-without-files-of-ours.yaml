@@ -6,12 +6,12 @@ manifest:
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [] -> #2 write:node-2, compose.yaml (differs) → as declared
-  [1,2] -> #3 remove-etcd:etcd-3, left the manifest
+  [1,2] -> #3 remove-etcd:etcd-3, no longer in the manifest
   [3] -> #4 reload:postgres-2@node-2, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379','10.0.0.12:2379'
   [4] -> #5 reload:postgres-1@node-1, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379','10.0.0.12:2379'
   [1,2] -> #6 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-3
   [1,2] -> #7 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-3
-  [3,6,7] -> #8 remove:postgres-3, replicaRestart, left the manifest
-  [8] -> #9 remove:etcd-3@node-3, left the manifest
-  [8] -> #10 remove:haproxy@node-3, writePause, left the manifest; clients that connect through it need another address
-  [9,10] -> #11 remove-files:node-3, left the manifest
+  [3,6,7] -> #8 remove:postgres-3, replicaRestart, no longer in the manifest
+  [8] -> #9 remove:etcd-3@node-3, no longer in the manifest
+  [8] -> #10 remove:haproxy@node-3, writePause, no longer in the manifest; clients that connect through it need another address
+  [9,10] -> #11 remove-files:node-3, no longer in the manifest

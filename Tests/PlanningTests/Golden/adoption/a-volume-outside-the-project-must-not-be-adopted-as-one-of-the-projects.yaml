@@ -7,8 +7,8 @@ seen:
       foreignVolumes: [pg]
 plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared
-  blocked: postgres-2 on node-2: has its data in volume pg, which is not one of project crm; expected its data in volume crm_pg, as compose names the project's. To do: Stop the container, copy the data (docker volume create crm_pg; docker run --rm -v pg:/from:ro -v crm_pg:/to --entrypoint cp ghcr.io/zalando/spilo-17:4.0-p2 -a /from/. /to/), drop external: and name: of the volume from its compose file, start it with that, then try again.
-  note: postgres-2 on node-2 was made by hand and matches
+  blocked: [external-volume] postgres-2 on node-2: has its data in volume pg, which does not belong to the compose project crm; expected its data in volume crm_pg, the name that compose uses in this project. To do: Stop the container and copy the data (docker volume create crm_pg; docker run --rm -v pg:/from:ro -v crm_pg:/to --entrypoint cp ghcr.io/zalando/spilo-17:4.0-p2 -a /from/. /to/). Remove the volume's external: and name: keys from the compose file, start the container from that file, then try again.
+  note: [container-adopted] postgres-2 on node-2 was made by hand and matches
 ---
 leader: postgres-2
 seen:
@@ -19,8 +19,8 @@ seen:
       foreignVolumes: [pg]
 plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared
-  blocked: postgres-2 on node-2: has its data in volume pg, which is not one of project crm; expected its data in volume crm_pg, as compose names the project's. To do: It leads: hand the lead over first (matriarch switchover), or nobody can write meanwhile. Stop the container, copy the data (docker volume create crm_pg; docker run --rm -v pg:/from:ro -v crm_pg:/to --entrypoint cp ghcr.io/zalando/spilo-17:4.0-p2 -a /from/. /to/), drop external: and name: of the volume from its compose file, start it with that, then try again.
-  note: postgres-2 on node-2 was made by hand and matches
+  blocked: [external-volume] postgres-2 on node-2: has its data in volume pg, which does not belong to the compose project crm; expected its data in volume crm_pg, the name that compose uses in this project. To do: This member is the leader: switch over first (matriarch switchover), or writes will fail while it is stopped. Stop the container and copy the data (docker volume create crm_pg; docker run --rm -v pg:/from:ro -v crm_pg:/to --entrypoint cp ghcr.io/zalando/spilo-17:4.0-p2 -a /from/. /to/). Remove the volume's external: and name: keys from the compose file, start the container from that file, then try again.
+  note: [container-adopted] postgres-2 on node-2 was made by hand and matches
 ---
 # What our file does not name is a person's own: a place for backups.
 seen:

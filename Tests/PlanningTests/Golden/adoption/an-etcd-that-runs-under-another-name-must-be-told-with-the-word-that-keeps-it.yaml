@@ -4,4 +4,4 @@ seen:
     { container: { service: etcd, managedBy: null, environment: { ETCD_NAME: etcd } } }
 only: [etcd.members]
 plan: |
-  note: node-2 runs the etcd member etcd. To keep it, write that name instead of etcd-2 under etcd.members
+  note: [existing-etcd-member] node-2 already runs the etcd member etcd. To keep that member, use its name instead of etcd-2 under etcd.members

@@ -8,11 +8,11 @@ plan: |
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-2
   [] -> #5 write:node-3, compose.yaml (differs) → as declared
   [] -> #6 pull:node-3:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-3
-  [1,2,3,4,5,6] -> #7 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text depend on the sort order
+  [1,2,3,4,5,6] -> #7 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text columns depend on the collation
   [7] -> #8 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
   [8] -> #9 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [9] -> #10 checkpoint:postgres-1, postgres-1 hands over the lead
-  [10] -> #11 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [9] -> #10 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [10] -> #11 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [11] -> #12 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
 ---
 # Every step that touches them comes after it.
@@ -22,15 +22,15 @@ seen:
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [] -> #2 pull:node-1:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-1
-  [] -> #3 write:node-2, hazard adopt, compose.yaml (not there) → written; etcd-2 was not made by Matriarch; haproxy was not made by Matriarch; postgres-2 was not made by Matriarch
+  [] -> #3 write:node-2, hazard adopt, compose.yaml (not there) → written; etcd-2 was not created by Matriarch; haproxy was not created by Matriarch; postgres-2 was not created by Matriarch
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-2
   [] -> #5 write:node-3, compose.yaml (differs) → as declared
   [] -> #6 pull:node-3:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-3
-  [1,2,3,4,5,6] -> #7 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text depend on the sort order
+  [1,2,3,4,5,6] -> #7 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text columns depend on the collation
   [7] -> #8 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
   [8] -> #9 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [9] -> #10 checkpoint:postgres-1, postgres-1 hands over the lead
-  [10] -> #11 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [9] -> #10 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [10] -> #11 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [11] -> #12 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  note: etcd-2 on node-2 was made by hand and matches
-  note: haproxy on node-2 was made by hand and matches
+  note: [container-adopted] etcd-2 on node-2 was made by hand and matches
+  note: [container-adopted] haproxy on node-2 was made by hand and matches

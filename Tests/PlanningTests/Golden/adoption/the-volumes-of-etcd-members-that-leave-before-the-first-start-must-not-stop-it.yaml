@@ -3,10 +3,10 @@ manifest: { etcd: { members: { etcd-2: null, etcd-3: null } } }
 seen: { postgres-1 postgres-2 postgres-3: lost }
 only: [bootstrap, blocked]
 plan: |
-  [] -> #1 bootstrap:postgres-1, hazard data-loss, a cluster was here, and none of its data is left
+  [] -> #1 bootstrap:postgres-1, hazard data-loss, a cluster existed here, but all of its data is missing
 ---
 # Without its container nothing tells whose it is.
 seen: { etcd-3: removed }
 only: [bootstrap, blocked]
 plan: |
-  blocked: node-3: volumes of the project: etcd-3; expected no volumes before a new cluster is created. To do: No container uses them. If they hold a cluster's data, start its containers and try again: Matriarch adopts it. If not, remove them (docker volume rm).
+  blocked: [unknown-volumes] node-3: the project has existing volumes: etcd-3; expected no volumes before a new cluster is created. To do: No container uses them. If they hold a cluster's data, start its containers and try again: Matriarch adopts it. If not, remove them (docker volume rm).

@@ -10,7 +10,7 @@ plan: nothing
 seen: { postgres-1: { container: { environment: { WALE_S3_PREFIX: "s3://crm/wal" } } } }
 only: [alarm]
 plan: |
-  alarm: postgres-1 archives nothing, as its image may not know WALE_S3_PREFIX
+  alarm: postgres-1 is not archiving WAL; its image may not support WALE_S3_PREFIX
 ---
 seen: { postgres-1: { postgres: { archives: true } } }
 only: [alarm]

@@ -9,23 +9,23 @@ seen:
       stuckCopies: 2
       archiving: { file: "000000010000000000000001", reason: "ERROR: no such region" }
 plan: |
-  note: postgres-2: it is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region; Matriarch does not touch it
-  note: postgres-3: it is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region; Matriarch does not touch it
-  alarm: postgres-2 is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region
-  alarm: postgres-3 is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region
-  alarm: postgres-1 has archived nothing since it was made, and 000000010000000000000001 waits: ERROR: no such region
+  note: [member-left-alone] postgres-2: it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region; this plan does not change the member
+  note: [member-left-alone] postgres-3: it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region; this plan does not change the member
+  alarm: postgres-2 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
+  alarm: postgres-3 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
+  alarm: postgres-1 has archived no WAL since it was created, and 000000010000000000000001 is waiting: ERROR: no such region
 ---
 manifest: { postgres: { environment: { AWS_REGION: eu-south-1 } } }
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [] -> #2 write:node-2, compose.yaml (differs) → as declared
   [] -> #3 write:node-3, compose.yaml (differs) → as declared
-  [1,2,3] -> #4 recreate:postgres-2, replicaRestart, environment.AWS_REGION eu-south → eu-south-1; it is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region
-  [4] -> #5 recreate:postgres-3, replicaRestart, environment.AWS_REGION eu-south → eu-south-1; it is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region
-  [5] -> #6 checkpoint:postgres-1, postgres-1 hands over the lead
-  [6] -> #7 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [1,2,3] -> #4 recreate:postgres-2, replicaRestart, environment.AWS_REGION eu-south → eu-south-1; it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
+  [4] -> #5 recreate:postgres-3, replicaRestart, environment.AWS_REGION eu-south → eu-south-1; it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
+  [5] -> #6 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [6] -> #7 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [7] -> #8 recreate:postgres-1, replicaRestart, environment.AWS_REGION eu-south → eu-south-1
-  alarm: postgres-1 has archived nothing since it was made, and 000000010000000000000001 waits: ERROR: no such region
+  alarm: postgres-1 has archived no WAL since it was created, and 000000010000000000000001 is waiting: ERROR: no such region
 ---
 only: ["recreate:"]
 details: |
@@ -49,8 +49,8 @@ details: |
     does container recreate node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if cluster_settled
-    if not_leading member=postgres-1: refused("postgres-1 leads")
-    if others_streaming member=postgres-1: wait("postgres-2 is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region; postgres-3 is creating replica, and its clone waits for the WAL archive of postgres-1, which fails: ERROR: no such region")
+    if not_leading member=postgres-1: refused("postgres-1 is the leader")
+    if others_streaming member=postgres-1: wait("postgres-2 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region; postgres-3 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region")
     if nothing_under_way node=node-1 service=postgres-1
     until streaming member=postgres-1
 ---

@@ -1,7 +1,7 @@
 from: bases/with-backups
 secrets: { secret-key: another }
 plan: |
-  [] -> #1 check-store, the settings of backups change
+  [] -> #1 check-store, the backup settings are changing
   [1] -> #2 write:node-1, backups/store.env (differs) → as declared
   [1] -> #3 write:node-2, backups/store.env (differs) → as declared
   [1] -> #4 write:node-3, backups/store.env (differs) → as declared

@@ -4,10 +4,10 @@ seen:
     archiver:
       { oldestWaiting: "1970-01-01T02:36:40+00:00", lastError: The store refuses the key. }
 plan: |
-  alarm: the WAL of the last 10 minutes has not reached the store: The store refuses the key
+  alarm: WAL has been waiting to be archived for 10 minutes; the backup program reports: The store refuses the key
 concerns: |
   exit 1
-  critical backup backups: the WAL of the last 10 minutes has not reached the store: The store refuses the key. To do: see whether the store takes files: matriarch backup list
+  critical backup backups: WAL has been waiting to be archived for 10 minutes; the backup program reports: The store refuses the key. To do: check that the object storage is accessible: matriarch backup list
 ---
 # A file of the log is sent when it is this old, and that takes a moment.
 seen: { backups@node-1: { archiver: { oldestWaiting: "1970-01-01T02:45:00+00:00" } } }
@@ -16,16 +16,16 @@ plan: nothing
 from: bases/with-backups
 seen: { backups@node-1: { archives: false, mode: "off" } }
 plan: |
-  alarm: the WAL does not go to the store, as archive_mode is off
+  alarm: WAL is not being archived to object storage, because archive_mode is off
 ---
 seen: { backups@node-1: { mode: "on" } }
 plan: |
-  alarm: the WAL does not go to the store, as the manifest has an archive_command of its own
+  alarm: WAL is not being archived to object storage, because the manifest overrides archive_command
 ---
 from: bases/with-backups
 seen: { backups@node-1: { store: The store cannot be reached. } }
 plan: |
-  alarm: the store of the backups could not be asked: The store cannot be reached
+  alarm: the backups in object storage could not be listed; the backup program reports: The store cannot be reached
 ---
 from: bases/with-backups
 seen:
@@ -33,18 +33,18 @@ seen:
     backups:
       0: { proofs: [{ start: "1970-01-01T02:16:40Z", error: The backup is damaged. }] }
 plan: |
-  note: the last proof by a restore failed: The backup is damaged. Try one: matriarch backup verify
+  note: [restore-test-failed] the last restore test failed; the backup program reports: The backup is damaged. To run a restore test: matriarch backup verify
 ---
 # Whoever writes to the store can leave one there.
 seen:
   backups@node-1:
     backups: { 0: { proofs: [{ start: "1970-01-01T02:16:40Z", error: null, restored: null }] } }
 plan: |
-  note: the last proof by a restore failed: it has no result. Try one: matriarch backup verify
+  note: [restore-test-failed] the last restore test failed; the backup program reports: no result was recorded. To run a restore test: matriarch backup verify
 ---
 seen: { backups@node-1: { backups: { 0: { proofs: [] } } } }
 plan: |
-  note: no backup was ever restored to see whether it can be. Try one: matriarch backup verify
+  note: [restore-test-due] no backup has been tested by a restore yet. To run a restore test: matriarch backup verify
 ---
 # With such a key the bucket had grown for ever, and nobody was told.
 from: bases/with-backups
@@ -52,4 +52,4 @@ seen:
   backups@node-1:
     { lastRun: { warning: "Old backups cannot be deleted: The store refuses the key." } }
 plan: |
-  note: Old backups cannot be deleted: The store refuses the key.
+  note: [backup-cleanup-failed] the last backup succeeded with a warning; the backup program reports: Old backups cannot be deleted: The store refuses the key.

@@ -3,10 +3,10 @@ from: bases/with-backups
 seen: { postgres-1: removed, postgres-2: removed, postgres-3: removed }
 plan: |
   [] -> #1 check-user:ghcr.io/zalando/spilo-17:4.0-p2, only one user ID can read the members' private files
-  [1] -> #2 create:postgres-1, its container is gone, but its data is there
-  [1] -> #3 create:postgres-2, its container is gone, but its data is there
-  [1] -> #4 create:postgres-3, its container is gone, but its data is there
+  [1] -> #2 create:postgres-1, its container is gone, but its data still exists
+  [1] -> #3 create:postgres-2, its container is gone, but its data still exists
+  [1] -> #4 create:postgres-3, its container is gone, but its data still exists
   [2,3,4] -> #5 configure, configuration.postgresql.parameters.archive_mode (not set) → "on"; configuration.postgresql.parameters.archive_timeout (not set) → "30s"; configuration.ttl (not set) → 30
-  [5] -> #6 backup, there is no backup of this data
-  note: Patroni's configuration can be read only once the members run. If a changed setting needs a restart, run plan and apply once more then
-  alarm: nobody can write, as no member says that it leads
+  [5] -> #6 backup, there is no backup of the current data
+  note: [plan-again] Patroni's configuration can only be read once the members are running. If a changed setting needs a restart, run plan and apply again afterwards
+  alarm: writes are failing because no member reports being the leader

@@ -4,4 +4,4 @@ seen:
   backups@node-1: { backups: { 0: { backups: [] } } }
   backups@node-3: { leads: true, archives: true, store: ok, place: "75123", backups: [] }
 plan: |
-  [] -> #1 backup, there is no backup of this data
+  [] -> #1 backup, there is no backup of the current data

@@ -2,5 +2,5 @@
 applied: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 plan: nothing
 status: |
-  tls         the next certificate ends at 1970-04-01T01:46:40Z, in 89 days
+  tls         the earliest certificate expires at 1970-04-01T01:46:40Z, in 89 days
 only: [tls]

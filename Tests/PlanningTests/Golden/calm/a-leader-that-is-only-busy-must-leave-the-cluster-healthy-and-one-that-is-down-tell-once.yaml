@@ -3,9 +3,9 @@ from: bases/the-leader-says-how-it-is
 seen: { postgres-1: { postgres: { isKnown: false, isBusy: true } } }
 concerns: |
   exit 0
-  warning unasked postgres-1: postgres-1 did not say how many connections, transactions and slots it has: it took too long. To do: see whether postgres-1 answers: matriarch psql -- -c 'select 1'
+  warning unasked postgres-1: postgres-1 did not report its connections, transactions and replication slots: the query timed out. To do: check that postgres-1 responds: matriarch psql -- -c 'select 1'
 ---
 seen: { postgres-1: { state: starting } }
 concerns: |
   exit 1
-  critical cluster crm: nobody can write, as postgres-1 leads, but is starting. To do: see why: matriarch logs postgres-1 --errors
+  critical cluster crm: writes are failing because postgres-1 is the leader, but is starting. To do: check the log: matriarch logs postgres-1 --errors

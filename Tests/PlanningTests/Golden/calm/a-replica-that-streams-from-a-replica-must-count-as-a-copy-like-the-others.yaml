@@ -28,7 +28,7 @@ details: |
     does container recreate node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if cluster_settled
-    if not_leading member=postgres-1: refused("postgres-1 leads")
+    if not_leading member=postgres-1: refused("postgres-1 is the leader")
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
     until streaming member=postgres-1

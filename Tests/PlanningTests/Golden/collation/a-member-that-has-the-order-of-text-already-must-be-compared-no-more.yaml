@@ -12,7 +12,7 @@ applied: {}
 manifest: { postgres: { environment: { USE_OLD_LOCALES: "true" } } }
 only: [compare, recreate]
 plan: |
-  [] -> #1 compare:ghcr.io/zalando/spilo-17:4.0-p2+USE_OLD_LOCALES, indexes on text depend on the sort order
+  [] -> #1 compare:ghcr.io/zalando/spilo-17:4.0-p2+USE_OLD_LOCALES, indexes on text columns depend on the collation
   [1] -> #2 recreate:postgres-2, replicaRestart, environment.USE_OLD_LOCALES (not set) → true
   [2] -> #3 recreate:postgres-3, replicaRestart, environment.USE_OLD_LOCALES (not set) → true
   [] -> #4 recreate:postgres-1, replicaRestart, environment.USE_OLD_LOCALES (not set) → true

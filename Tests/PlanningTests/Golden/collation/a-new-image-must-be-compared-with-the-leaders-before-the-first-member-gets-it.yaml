@@ -7,13 +7,13 @@ plan: |
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-18:4.1, ghcr.io/zalando/spilo-18:4.1 is not on node-2
   [] -> #5 write:node-3, compose.yaml (differs) → as declared
   [] -> #6 pull:node-3:ghcr.io/zalando/spilo-18:4.1, ghcr.io/zalando/spilo-18:4.1 is not on node-3
-  [1,2,3,4,5,6] -> #7 compare:ghcr.io/zalando/spilo-18:4.1, indexes on text depend on the sort order
+  [1,2,3,4,5,6] -> #7 compare:ghcr.io/zalando/spilo-18:4.1, indexes on text columns depend on the collation
   [7] -> #8 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1
   [8] -> #9 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1
-  [9] -> #10 checkpoint:postgres-1, postgres-1 hands over the lead
-  [10] -> #11 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [9] -> #10 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [10] -> #11 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [11] -> #12 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1
-  note: PostgreSQL stays at version 17: a new image does not upgrade the data to another major version
+  note: [major-version-unchanged] PostgreSQL stays at version 17: a new image does not upgrade the data to another major version
 ---
 only: [compare]
 details: |
@@ -32,11 +32,11 @@ plan: |
   [] -> #6 pull:node-3:ghcr.io/zalando/spilo-18:4.1, ghcr.io/zalando/spilo-18:4.1 is not on node-3
   [1,2,3,4,5,6] -> #7 recreate:postgres-2, replicaRestart, hazard collation, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1
   [7] -> #8 recreate:postgres-3, replicaRestart, hazard collation, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1
-  [8] -> #9 checkpoint:postgres-1, postgres-1 hands over the lead
-  [9] -> #10 switchover:postgres-2, writePause, hazard collation, postgres-1 leads and has to be recreated
+  [8] -> #9 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [9] -> #10 switchover:postgres-2, writePause, hazard collation, postgres-1 is the leader and must be recreated
   [10] -> #11 recreate:postgres-1, replicaRestart, hazard collation, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1
-  note: PostgreSQL stays at version 17: a new image does not upgrade the data to another major version
-  note: ghcr.io/zalando/spilo-18:4.1 may sort text differently. REINDEX every database as soon as a member with this image leads
+  note: [major-version-unchanged] PostgreSQL stays at version 17: a new image does not upgrade the data to another major version
+  note: [collation-change] ghcr.io/zalando/spilo-18:4.1 may sort text differently. Run REINDEX in every database as soon as a member with this image becomes the leader
 ---
 applied: {}
 command: apply --accept collation

@@ -13,4 +13,4 @@ seen: { postgres-2 postgres-3: { container: { image: "ghcr.io/zalando/spilo-17:4
 command: apply --no-write-pause
 only: [compare, recreate, switchover]
 plan: |
-  note: left for later: postgres-1: switch over to postgres-2; postgres-1: recreate
+  note: [write-pause-postponed] left for later: postgres-1: switch over to postgres-2; postgres-1: recreate

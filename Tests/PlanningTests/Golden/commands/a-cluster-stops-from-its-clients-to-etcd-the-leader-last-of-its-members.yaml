@@ -1,14 +1,14 @@
 command: stop
 plan: |
-  [] -> #1 stop:haproxy@node-1, the cluster is to stop
-  [] -> #2 stop:haproxy@node-2, the cluster is to stop
-  [] -> #3 stop:haproxy@node-3, the cluster is to stop
-  [1,2,3] -> #4 stop:postgres-2@node-2, outage, hazard outage, the cluster is to stop
-  [4] -> #5 stop:postgres-3@node-3, outage, hazard outage, the cluster is to stop
-  [5] -> #6 stop:postgres-1@node-1, outage, hazard outage, the cluster is to stop
-  [6] -> #7 stop:etcd-1@node-1, the cluster is to stop
-  [6] -> #8 stop:etcd-2@node-2, the cluster is to stop
-  [6] -> #9 stop:etcd-3@node-3, the cluster is to stop
+  [] -> #1 stop:haproxy@node-1, the cluster is being stopped
+  [] -> #2 stop:haproxy@node-2, the cluster is being stopped
+  [] -> #3 stop:haproxy@node-3, the cluster is being stopped
+  [1,2,3] -> #4 stop:postgres-2@node-2, outage, hazard outage, the cluster is being stopped
+  [4] -> #5 stop:postgres-3@node-3, outage, hazard outage, the cluster is being stopped
+  [5] -> #6 stop:postgres-1@node-1, outage, hazard outage, the cluster is being stopped
+  [6] -> #7 stop:etcd-1@node-1, the cluster is being stopped
+  [6] -> #8 stop:etcd-2@node-2, the cluster is being stopped
+  [6] -> #9 stop:etcd-3@node-3, the cluster is being stopped
 ---
 only: ["stop:postgres"]
 details: |

@@ -2,7 +2,7 @@
 seen: { postgres-3: paused }
 concerns: |
   exit 1
-  critical replica postgres-3: postgres-3 does not run: its container is paused. To do: let its container go on: matriarch start
+  critical replica postgres-3: postgres-3 is not running: its container is paused. To do: unpause the container: matriarch start
 ---
 command: start
 plan: |

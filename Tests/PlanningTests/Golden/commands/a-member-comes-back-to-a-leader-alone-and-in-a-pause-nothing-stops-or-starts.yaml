@@ -1,14 +1,14 @@
 seen: { node-1 node-2 node-3: stopped }
 command: maintain node-2 --done
 plan: |
-  blocked: crm: nobody leads; expected a leader that these members can follow. To do: Start the whole cluster: matriarch start.
-  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
-  alarm: postgres-1 does not run: its container is exited
-  alarm: postgres-2 does not run: its container is exited
-  alarm: postgres-3 does not run: its container is exited
-  alarm: haproxy on node-1 is exited
-  alarm: haproxy on node-2 is exited
-  alarm: haproxy on node-3 is exited
+  blocked: [start-needs-leader] crm: there is no leader; expected a leader that these members can follow. To do: Start the whole cluster: matriarch start.
+  alarm: writes are failing because etcd is stopped, and Patroni cannot elect a leader without it
+  alarm: postgres-1 is not running: its container has exited
+  alarm: postgres-2 is not running: its container has exited
+  alarm: postgres-3 is not running: its container has exited
+  alarm: haproxy on node-1 has exited
+  alarm: haproxy on node-2 has exited
+  alarm: haproxy on node-3 has exited
 ---
 # Nobody compared their data: Patroni does.
 command: start
@@ -22,10 +22,10 @@ plan: |
   [1,2,3] -> #7 start:haproxy@node-1, its container is stopped
   [1,2,3] -> #8 start:haproxy@node-2, its container is stopped
   [1,2,3] -> #9 start:haproxy@node-3, its container is stopped
-  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
+  alarm: writes are failing because etcd is stopped, and Patroni cannot elect a leader without it
 ---
 applied: {}
 seen: { postgres-1: { isPaused: true } }
 command: stop
 plan: |
-  blocked: crm: Patroni is paused (maintenance mode); expected at most one leader, and no pause. To do: End the pause first: matriarch resume.
+  blocked: [patroni-paused] crm: Patroni is paused (maintenance mode); expected at most one leader, and Patroni not paused. To do: Resume Patroni first: matriarch resume.

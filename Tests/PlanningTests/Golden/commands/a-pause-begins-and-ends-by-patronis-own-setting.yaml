@@ -12,6 +12,6 @@ plan: nothing
 ---
 command: resume
 details: |
-  resume (end Patroni's pause)
+  resume (resume Patroni)
     does patroni configure configuration={"pause":null}
     until configuration_holds configuration={"pause":null}

@@ -8,9 +8,9 @@ plan: nothing
 ---
 command: rebuild postgres-1
 plan: |
-  blocked: postgres-1: it leads; expected a replica. To do: First hand over the lead: matriarch switchover.
+  blocked: [cannot-rebuild-leader] postgres-1: it is the leader; expected a replica. To do: Switch over first: matriarch switchover.
 ---
 seen: { postgres-3: { timeline: 7 } }
 command: rebuild postgres-3
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, its data is on timeline 7, the leader's on 1: it may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, its data is on timeline 7 and the leader is on timeline 1, so it may hold rows that no other member has

@@ -2,4 +2,4 @@
 manifest: { postgres: { replicas: 1, members: { postgres-3: null } } }
 command: maintain node-3
 plan: |
-  blocked: postgres-3: it runs, but the manifest declares fewer members; expected only members that the manifest declares: this one would not be stopped. To do: First run matriarch apply, which removes it.
+  blocked: [undeclared-member-running] postgres-3: it is running, but the manifest declares fewer members; expected only declared members, because this member would not be stopped. To do: Run matriarch apply first to remove this member.

@@ -9,9 +9,9 @@ plan: |
 # A container that runs is no copy: the one that nobody sees may have the newest rows.
 seen: { postgres-1: { state: starting } }
 plan: |
-  blocked: crm: node-3 could not be checked; expected every server reachable before anything starts. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
-  alarm: postgres-1 is starting, and nobody leads
-  alarm: postgres-2 does not run: its container is exited
-  alarm: etcd-2 does not run: its container is exited
-  alarm: haproxy on node-2 is exited
+  blocked: [server-unreachable] crm: node-3 could not be checked; expected every server to be reachable before anything is started. To do: Make the server reachable, then try again. If it is permanently lost, make sure that it stays powered off, and remove it from the manifest.
+  alarm: postgres-1 is starting
+  alarm: postgres-2 is not running: its container has exited
+  alarm: etcd-2 is not running: its container has exited
+  alarm: haproxy on node-2 has exited
   alarm: node-3 could not be checked: no route to host

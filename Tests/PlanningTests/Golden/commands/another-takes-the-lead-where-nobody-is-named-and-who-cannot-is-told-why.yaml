@@ -1,6 +1,6 @@
 command: switchover
 plan: |
-  [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
+  [] -> #1 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [1] -> #2 switchover:postgres-2, writePause, postgres-2 becomes the leader
 ---
 seen:
@@ -17,4 +17,4 @@ applied: {}
 seen: { postgres-2 postgres-3: { tags: { nofailover: true } } }
 command: switchover
 plan: |
-  blocked: postgres-1: it leads, and nobody can take over (postgres-2: its tags keep it from leading; postgres-3: its tags keep it from leading); expected a healthy replica that may lead. To do: Repair or add a replica, then try again.
+  blocked: [no-switchover-candidate] postgres-1: it is the leader, and no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3: its tags prevent its promotion); expected a healthy replica that can be promoted. To do: Repair or add a replica, then try again.

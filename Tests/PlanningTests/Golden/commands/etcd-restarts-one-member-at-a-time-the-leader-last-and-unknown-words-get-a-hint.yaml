@@ -3,10 +3,10 @@ seen:
   haproxy: { container: { startedAt: 9 } }
 command: restart etcd haproxy@node-1
 plan: |
-  [] -> #1 restart:etcd-2@node-2, it was asked for
-  [1] -> #2 restart:etcd-3@node-3, it was asked for
-  [2] -> #3 restart:etcd-1@node-1, it was asked for
-  [3] -> #4 restart:haproxy@node-1, writePause, it was asked for
+  [] -> #1 restart:etcd-2@node-2, a restart was requested
+  [1] -> #2 restart:etcd-3@node-3, a restart was requested
+  [2] -> #3 restart:etcd-1@node-1, a restart was requested
+  [3] -> #4 restart:haproxy@node-1, writePause, a restart was requested
 details: |
   restart:etcd-2@node-2
     does container restart node=node-2 role=etcd service=etcd-2
@@ -34,9 +34,9 @@ plan: |
 ---
 command: restart haproxy@node-1
 plan: |
-  [] -> #1 restart:haproxy@node-1, writePause, it was asked for
+  [] -> #1 restart:haproxy@node-1, writePause, a restart was requested
 ---
 seen: { node-3: no route to host }
 plan: |
-  blocked: haproxy on node-1: node-3 could not be checked; expected every HAProxy reachable before one of them restarts. To do: Make node-3 reachable, then try again.
+  blocked: [server-unreachable] haproxy on node-1: node-3 could not be checked; expected every HAProxy instance to be reachable before one is restarted. To do: Make node-3 reachable, then try again.
   alarm: node-3 could not be checked: no route to host

@@ -6,7 +6,7 @@ plan: |
   [] -> #1 start:etcd-1@node-1, its container is stopped
   [] -> #2 start:etcd-2@node-2, its container is stopped
   [] -> #3 start:etcd-3@node-3, its container is stopped
-  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
+  alarm: writes are failing because etcd is stopped, and Patroni cannot elect a leader without it
 details: |
   start:etcd-1@node-1
     does container start node=node-1 role=etcd service=etcd-1
@@ -26,4 +26,4 @@ plan: |
   [] -> #1 start:etcd-1@node-1, its container is stopped
   [] -> #2 start:etcd-2@node-2, its container is stopped
   [] -> #3 start:etcd-3@node-3, its container is stopped
-  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
+  alarm: writes are failing because etcd is stopped, and Patroni cannot elect a leader without it

@@ -16,4 +16,4 @@ details: |
 command: maintain node-2
 only: [etcd]
 plan: |
-  [] -> #1 stop:etcd-2@node-2, node-2 is to be stopped for maintenance
+  [] -> #1 stop:etcd-2@node-2, node-2 is being stopped for maintenance

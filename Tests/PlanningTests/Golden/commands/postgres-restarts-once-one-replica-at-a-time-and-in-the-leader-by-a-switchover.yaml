@@ -1,10 +1,10 @@
 seen: { postgres-1 postgres-2 postgres-3: { startedAt: "9:00" } }
 command: restart postgres postgres-2
 plan: |
-  [] -> #1 restart-postgres:postgres-2, replicaRestart, it was asked for
-  [1] -> #2 restart-postgres:postgres-3, replicaRestart, it was asked for
-  [2] -> #3 checkpoint:postgres-1, postgres-1 hands over the lead
-  [3] -> #4 switchover:postgres-2, writePause, postgres-1 leads, and its Postgres restarts when it hands over the lead
+  [] -> #1 restart-postgres:postgres-2, replicaRestart, a restart was requested
+  [1] -> #2 restart-postgres:postgres-3, replicaRestart, a restart was requested
+  [2] -> #3 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [3] -> #4 switchover:postgres-2, writePause, postgres-1 is the leader, and the switchover restarts its PostgreSQL server
 details: |
   restart-postgres:postgres-2
     does patroni restart_now member=postgres-2

@@ -1,7 +1,7 @@
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }
 command: switchover --to postgres-2
 plan: |
-  [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
+  [] -> #1 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [1] -> #2 switchover:postgres-2, writePause, postgres-2 becomes the leader
 details: |
   checkpoint:postgres-1

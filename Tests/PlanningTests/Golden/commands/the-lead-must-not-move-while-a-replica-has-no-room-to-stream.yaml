@@ -4,5 +4,5 @@ seen:
   postgres-3: { replicationState: null }
 command: switchover --to postgres-2
 plan: |
-  blocked: postgres-3: it does not stream, and node-3 has 0 B free; expected replicas that stream. To do: Make room there, then try again.
-  alarm: postgres-3 is running but does not stream
+  blocked: [replica-disk-full] postgres-3: it is not streaming, and node-3 has 0 B free; expected all replicas to be streaming. To do: Free up disk space on that server, then try again.
+  alarm: postgres-3 is running but not streaming

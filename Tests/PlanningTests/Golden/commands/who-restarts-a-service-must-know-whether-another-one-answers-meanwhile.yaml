@@ -5,15 +5,14 @@ applied:
     reports: { image: "r:1", nodes: [node-1] }
 command: restart reports web
 plan: |
-  [] -> #1 restart:reports@node-1, it was asked for
-  [] -> #2 restart:web@node-1, it was asked for
-  [2] -> #3 restart:web@node-2, it was asked for
-  note: reports: nobody answers there for some seconds while it restarts, as no other server runs it
+  [] -> #1 restart:reports@node-1, a restart was requested
+  [] -> #2 restart:web@node-1, a restart was requested
+  [2] -> #3 restart:web@node-2, a restart was requested
+  note: [service-briefly-unavailable] reports: unavailable for a few seconds during the restart, because no other server runs the same service
 ---
 command: apply
 plan: nothing
 ---
 manifest: { services: { web: { image: "r:2" }, reports: { image: "r:2" } } }
 only: [nobody answers]
-plan: |
-  note: reports: nobody answers there for some seconds while it restarts, as no other server runs it
+plan: nothing

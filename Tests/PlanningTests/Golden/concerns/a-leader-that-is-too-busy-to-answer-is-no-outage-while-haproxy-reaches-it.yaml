@@ -3,38 +3,39 @@ applied: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1] } }
 seen: { postgres-1: timed out }
 concerns: |
   exit 1
-  critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
+  critical replica postgres-1: postgres-1 is not responding: timed out. To do: check the log: matriarch logs postgres-1 --errors
 ---
 only: [leader, leads, write]
 verify: |
-  unknown: one member leads, and all name it: no member says that it leads. To do: see matriarch status
-  unknown: clients can write: no member says that it leads
-  unknown: a successor could take over now: no member says that it leads
-  unknown: HAProxy on node-1 writes to the leader: postgres-1. To do: see why: matriarch logs haproxy@node-1
-  unknown: HAProxy on node-2 writes to the leader: postgres-1. To do: see why: matriarch logs haproxy@node-2
-  unknown: HAProxy on node-3 writes to the leader: postgres-1. To do: see why: matriarch logs haproxy@node-3
-  unknown: no WAL waits for the archive: the leader's Postgres could not be asked
-  unknown: no data is damaged: the leader's Postgres could not be asked
-  unknown: clients get connections: the leader's Postgres could not be asked
-  unknown: transaction numbers are left: the leader's Postgres could not be asked
-  unknown: no old transaction is open: the leader's Postgres could not be asked
-  unknown: no slot keeps old WAL: the leader's Postgres could not be asked
+  unknown: all members agree on one leader: no member reports being the leader. To do: see matriarch status
+  unknown: clients can write: no member reports being the leader
+  unknown: a replica is ready for failover: no member reports being the leader
+  unknown: HAProxy on node-1 routes writes to the leader: postgres-1. To do: check the log: matriarch logs haproxy@node-1
+  unknown: HAProxy on node-2 routes writes to the leader: postgres-1. To do: check the log: matriarch logs haproxy@node-2
+  unknown: HAProxy on node-3 routes writes to the leader: postgres-1. To do: check the log: matriarch logs haproxy@node-3
+  unknown: WAL archiving keeps up: PostgreSQL on the leader could not be queried
+  holds: the leader is stable: fewer than 6 changes in 3 hours
+  unknown: no data is corrupted: PostgreSQL on the leader could not be queried
+  unknown: connections are available: PostgreSQL on the leader could not be queried
+  unknown: enough transaction IDs are left: PostgreSQL on the leader could not be queried
+  unknown: no long-running transaction is open: PostgreSQL on the leader could not be queried
+  unknown: no replication slot retains old WAL: PostgreSQL on the leader could not be queried
 ---
 # A pooler takes clients whoever leads, and a stale line of HAProxy is of another member.
 seen: { haproxy: { pg_write postgres-1: DOWN, pg_write postgres-2: UP } }
 concerns: |
   exit 1
-  critical cluster crm: nobody can write, as no member says that it leads. To do: wait half a minute, as Patroni elects a leader by itself. If nobody leads then: matriarch recover --dry-run
-  critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
+  critical cluster crm: writes are failing because no member reports being the leader. To do: wait 30 seconds for Patroni to elect a leader. If there is still no leader, run: matriarch recover --dry-run
+  critical replica postgres-1: postgres-1 is not responding: timed out. To do: check the log: matriarch logs postgres-1 --errors
 ---
 # One server's word does not outweigh that of the others (S14).
 seen: { haproxy: { pg_write postgres-2: DOWN }, haproxy@node-3: { pg_write postgres-1: UP } }
 concerns: |
   exit 1
-  critical cluster crm: nobody can write, as no member says that it leads. To do: wait half a minute, as Patroni elects a leader by itself. If nobody leads then: matriarch recover --dry-run
-  critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
+  critical cluster crm: writes are failing because no member reports being the leader. To do: wait 30 seconds for Patroni to elect a leader. If there is still no leader, run: matriarch recover --dry-run
+  critical replica postgres-1: postgres-1 is not responding: timed out. To do: check the log: matriarch logs postgres-1 --errors
 ---
 seen: { haproxy@node-2: { pg_write postgres-1: UP } }
 concerns: |
   exit 1
-  critical replica postgres-1: postgres-1 does not answer: timed out. To do: see why: matriarch logs postgres-1 --errors
+  critical replica postgres-1: postgres-1 is not responding: timed out. To do: check the log: matriarch logs postgres-1 --errors

@@ -2,7 +2,7 @@
 seen: { node-2: { freeSpace: 3MiB } }
 concerns: |
   exit 1
-  critical disk node-2: node-2 has 3.0 MiB free where docker keeps its data; postgres-2 stops when it is full. To do: make room on node-2, or give it a larger disk
+  critical disk node-2: node-2 has 3.0 MiB free in docker's data directory; postgres-2 will stop when the disk is full. To do: free up disk space on node-2, or enlarge the disk
 ---
 applied: { etcd: { dataPath: /srv/etcd } }
 seen:
@@ -11,7 +11,7 @@ seen:
     disks: { /srv/etcd: { free: 3MiB, isOnRoot: false, filled: [] } }
 concerns: |
   exit 1
-  critical disk node-2: node-2 has 3.0 MiB free in /srv/etcd; etcd-2 stops when it is full. To do: make room on node-2, or give it a larger disk
+  critical disk node-2: node-2 has 3.0 MiB free in /srv/etcd; etcd-2 will stop when the disk is full. To do: free up disk space on node-2, or enlarge the disk
 ---
 applied: { etcd: { dataPath: /srv/etcd, members: { etcd-2: null, etcd-3: null } } }
 seen:
@@ -20,10 +20,10 @@ seen:
     disks: { /srv/etcd: { free: 3MiB, isOnRoot: false, filled: [] } }
 concerns: |
   exit 1
-  critical disk node-1: node-1 has 3.0 MiB free in /srv/etcd; etcd stops when it is full, and then nobody can write. To do: make room on node-1, or give it a larger disk
+  critical disk node-1: node-1 has 3.0 MiB free in /srv/etcd; when the disk is full, etcd will stop and writes will fail. To do: free up disk space on node-1, or enlarge the disk
 ---
 applied: { etcd: { members: { etcd-3: null } } }
 seen: { node-2: { freeSpace: 3MiB } }
 concerns: |
   exit 1
-  critical disk node-2: node-2 has 3.0 MiB free where docker keeps its data; etcd stops when it is full, and then nobody can write. To do: make room on node-2, or give it a larger disk
+  critical disk node-2: node-2 has 3.0 MiB free in docker's data directory; when the disk is full, etcd will stop and writes will fail. To do: free up disk space on node-2, or enlarge the disk

@@ -6,7 +6,7 @@ seen:
 only: [note, "recreate:postgres-3"]
 plan: |
   [] -> #1 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  note: postgres-3: a backup of it runs (30 % of 120 GiB, about 20 min left), and this plan waits for its end
+  note: [backup-in-progress] postgres-3: a backup is running (30 % of 120 GiB, about 20 min left), and this plan waits for it to finish
 details: |
   recreate:postgres-3
     does container recreate node=node-3 role=postgres service=postgres-3
@@ -14,5 +14,5 @@ details: |
     if cluster_settled
     if not_leading member=postgres-3
     if others_streaming member=postgres-3
-    if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: a backup of it runs", attempt: nil)
+    if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: a backup is in progress", attempt: nil)
     until streaming member=postgres-3

@@ -6,7 +6,7 @@ seen:
 only: [note, "recreate:postgres-2"]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  note: postgres-2: a dump by nightly runs, and this plan waits for its end
+  note: [backup-in-progress] postgres-2: a dump by nightly is running, and this plan waits for it to finish
 details: |
   recreate:postgres-2
     does container recreate node=node-2 role=postgres service=postgres-2
@@ -14,7 +14,7 @@ details: |
     if cluster_settled
     if not_leading member=postgres-2
     if others_streaming member=postgres-2
-    if nothing_under_way node=node-2 service=postgres-2: underWay("postgres-2: a dump of it runs", attempt: nil)
+    if nothing_under_way node=node-2 service=postgres-2: underWay("postgres-2: a dump is in progress", attempt: nil)
     until streaming member=postgres-2
 ---
 # S4: a Postgres that is too busy to answer may be dumped.
@@ -27,7 +27,7 @@ details: |
     if cluster_settled
     if not_leading member=postgres-2
     if others_streaming member=postgres-2
-    if nothing_under_way node=node-2 service=postgres-2: wait("the Postgres of postgres-2 is too busy to say what it does")
+    if nothing_under_way node=node-2 service=postgres-2: wait("PostgreSQL on postgres-2 is too busy to report its activity")
     until streaming member=postgres-2: holds
 ---
 # `docker exec` may fail for good: to wait for the step's limit says nothing then.
@@ -40,7 +40,7 @@ details: |
     if cluster_settled
     if not_leading member=postgres-2
     if others_streaming member=postgres-2
-    if nothing_under_way node=node-2 service=postgres-2: failing("what the Postgres of postgres-2 does could not be seen: OCI runtime exec failed", patience: 120.0 seconds)
+    if nothing_under_way node=node-2 service=postgres-2: failing("the PostgreSQL activity on postgres-2 could not be checked: OCI runtime exec failed", patience: 120.0 seconds)
     until streaming member=postgres-2: holds
 ---
 # One lost answer says nothing, but a container that hangs has to be mended.
@@ -53,8 +53,8 @@ details: |
     if cluster_settled
     if not_leading member=postgres-2
     if others_streaming member=postgres-2: mustLast("postgres-2 may recover by itself", after: 15.0 seconds)
-    if nothing_under_way node=node-2 service=postgres-2: mustLast("what the Postgres of postgres-2 does could not be seen: OCI runtime exec failed", after: 15.0 seconds)
-    until streaming member=postgres-2: wait("postgres-2 does not answer yet", detail: Optional("timed out"))
+    if nothing_under_way node=node-2 service=postgres-2: mustLast("the PostgreSQL activity on postgres-2 could not be checked: OCI runtime exec failed", after: 15.0 seconds)
+    until streaming member=postgres-2: wait("postgres-2 is not responding yet", detail: Optional("timed out"))
 ---
 later: { postgres-2: { container: { work: backup } } }
 only: ["recreate:postgres-2"]
@@ -65,5 +65,5 @@ details: |
     if cluster_settled
     if not_leading member=postgres-2
     if others_streaming member=postgres-2: mustLast("postgres-2 may recover by itself", after: 15.0 seconds)
-    if nothing_under_way node=node-2 service=postgres-2: underWay("postgres-2: a backup of it runs", attempt: nil)
-    until streaming member=postgres-2: wait("postgres-2 does not answer yet", detail: Optional("timed out"))
+    if nothing_under_way node=node-2 service=postgres-2: underWay("postgres-2: a backup is in progress", attempt: nil)
+    until streaming member=postgres-2: wait("postgres-2 is not responding yet", detail: Optional("timed out"))

@@ -3,7 +3,7 @@ manifest:
   postgres:
     configuration: { slots: { cdc: { type: logical, database: crm, plugin: pgoutput } } }
 plan: |
-  [] -> #1 configure, replicaRestart, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts the Postgres of all replicas, possibly at once
+  [] -> #1 configure, replicaRestart, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts PostgreSQL on all replicas, possibly at the same time
 details: |
   configure
     does patroni configure configuration={"slots":{"cdc":{"database":"crm","plugin":"pgoutput","type":"logical"}}}
@@ -26,8 +26,8 @@ manifest:
       slots: { cdc: { type: logical, database: crm, plugin: pgoutput } }
       postgresql: { parameters: { wal_level: logical } }
 plan: |
-  [] -> #1 configure, replicaRestart, configuration.postgresql.parameters.wal_level (not set) → "logical"; configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts the Postgres of all replicas, possibly at once
-  blocked: postgres.slots: logical slots together with another wal_level, which postgres-1 does not have yet; expected a leader that can make them at once: all replicas restart for them. To do: Apply in two steps: first wal_level, then the slots.
+  [] -> #1 configure, replicaRestart, configuration.postgresql.parameters.wal_level (not set) → "logical"; configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts PostgreSQL on all replicas, possibly at the same time
+  blocked: [slots-need-wal-level] postgres.slots: new logical slots together with a wal_level change that is not yet in effect on postgres-1; expected a leader that can create the slots immediately, because all replicas restart to copy them. To do: Apply in two steps: first wal_level, then the slots.
 ---
 applied: {}
 manifest:
@@ -35,12 +35,12 @@ manifest:
     configuration: { slots: { cdc: { type: logical, database: crm, plugin: pgoutput } } }
 seen: { configuration: { synchronous_mode: true, synchronous_mode_strict: true } }
 plan: |
-  [] -> #1 configure, outage, hazard outage, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts the Postgres of all replicas, possibly at once; synchronous_mode_strict: nobody can write while Patroni restarts all replicas
-  note: configuration: Patroni has settings that the manifest does not, and keeps them: synchronous_mode = true, synchronous_mode_strict = true. To take one back, set it to null under postgres.configuration
+  [] -> #1 configure, outage, hazard outage, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts PostgreSQL on all replicas, possibly at the same time; synchronous_mode_strict: writes are blocked while Patroni restarts all replicas
+  note: [not-in-manifest] configuration: Patroni keeps these settings, which the manifest does not declare: synchronous_mode = true, synchronous_mode_strict = true. To remove a setting, set it to null under postgres.configuration
 ---
 seen: { configuration: { synchronous_mode: false }, node-3: no route to host }
 plan: |
-  [] -> #1 configure, replicaRestart, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts the Postgres of all replicas, possibly at once
-  blocked: postgres.slots: node-3 could not be checked; expected every node reachable before Patroni restarts the replicas. To do: Make the node reachable or take it out of the manifest, then try again.
-  note: configuration: Patroni has settings that the manifest does not, and keeps them: synchronous_mode_strict = true. To take one back, set it to null under postgres.configuration
+  [] -> #1 configure, replicaRestart, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts PostgreSQL on all replicas, possibly at the same time
+  blocked: [server-unreachable] postgres.slots: node-3 could not be checked; expected every server to be reachable before Patroni restarts the replicas. To do: Make the server reachable or remove it from the manifest, then try again.
+  note: [not-in-manifest] configuration: Patroni keeps these settings, which the manifest does not declare: synchronous_mode_strict = true. To remove a setting, set it to null under postgres.configuration
   alarm: node-3 could not be checked: no route to host

@@ -11,8 +11,8 @@ plan: |
   [2] -> #3 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #4 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #5 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
-  note: the size of postgres-1's data is not known: check that there is room for a new replica
-  note: postgres-1: replication slots that were made by hand are lost: cdc, dwh. To keep them, first declare all of them in postgres.slots, and apply that alone
+  note: [data-size-unknown] the size of postgres-1's data is unknown: check that there is enough disk space for a new replica
+  note: [slots-lost] postgres-1: manually created replication slots will be lost: cdc, dwh. To keep them, first declare all of them in postgres.slots, and apply that change on its own
 ---
 # Each start of the leader's Postgres does the same, and keeps its tables.
 manifest:
@@ -24,15 +24,15 @@ plan: |
   [1] -> #2 restart-postgres:postgres-1, writePause, configuration.postgresql.parameters.max_connections 200 → 100
   [2] -> #3 restart-postgres:postgres-2, replicaRestart, configuration.postgresql.parameters.max_connections 200 → 100
   [3] -> #4 restart-postgres:postgres-3, replicaRestart, configuration.postgresql.parameters.max_connections 200 → 100
-  note: postgres-1: replication slots that were made by hand are lost: cdc, dwh. To keep them, first declare all of them in postgres.slots, and apply that alone
+  note: [slots-lost] postgres-1: manually created replication slots will be lost: cdc, dwh. To keep them, first declare all of them in postgres.slots, and apply that change on its own
 ---
 manifest: { postgres: { configuration: { slots: { cdc: { type: physical } } } } }
 seen: { configuration: { postgresql: { parameters: { max_connections: 100 } } } }
 plan: |
   [] -> #1 configure, configuration.slots.cdc.type (not set) → "physical"
-  note: postgres-1: replication slots that were made by hand are lost: dwh. To keep them, first declare all of them in postgres.slots, and apply that alone
+  note: [slots-lost] postgres-1: manually created replication slots will be lost: dwh. To keep them, first declare all of them in postgres.slots, and apply that change on its own
 ---
 seen: { configuration: { ignore_slots: [{ name: dwh }] } }
 plan: |
   [] -> #1 configure, configuration.slots.cdc.type (not set) → "physical"
-  note: configuration: Patroni has settings that the manifest does not, and keeps them: ignore_slots = [{"name":"dwh"}]. To take one back, set it to null under postgres.configuration
+  note: [not-in-manifest] configuration: Patroni keeps these settings, which the manifest does not declare: ignore_slots = [{"name":"dwh"}]. To remove a setting, set it to null under postgres.configuration

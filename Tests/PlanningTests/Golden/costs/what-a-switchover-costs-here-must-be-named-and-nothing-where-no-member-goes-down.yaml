@@ -13,15 +13,15 @@ plan: nothing
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 only: [note]
 plan: |
-  note: postgres-1: replication slots that were made by hand are lost: cdc. To keep them, first declare all of them in postgres.slots, and apply that alone
-  note: postgres-1: unlogged tables are emptied: crm.public.cache
-  note: sessions that this plan ends: 3 on postgres-2, 14 on postgres-1 (2 in a transaction, 1 listening)
+  note: [slots-lost] postgres-1: manually created replication slots will be lost: cdc. To keep them, first declare all of them in postgres.slots, and apply that change on its own
+  note: [unlogged-tables-emptied] postgres-1: unlogged tables will be emptied: crm.public.cache
+  note: [sessions-terminated] this plan will terminate sessions: 3 on postgres-2, 14 on postgres-1 (2 in a transaction, 1 listening)
 ---
 # An old Patroni makes them anew on the next leader.
 seen: { postgres-1: { patroniVersion: "3.1.2" } }
 only: [note]
 plan: |
-  note: postgres-1: replication slots that were made by hand are lost: cdc. To keep them, first declare all of them in postgres.slots, and apply that alone
-  note: postgres-1: physical replication slots lose their position when the lead moves: kept. Patroni keeps their place from version 3.2 on
-  note: postgres-1: unlogged tables are emptied: crm.public.cache
-  note: sessions that this plan ends: 3 on postgres-2, 14 on postgres-1 (2 in a transaction, 1 listening)
+  note: [slots-lost] postgres-1: manually created replication slots will be lost: cdc. To keep them, first declare all of them in postgres.slots, and apply that change on its own
+  note: [slots-lost] postgres-1: physical replication slots will lose their position in the switchover: kept. Patroni 3.2 and later preserve it
+  note: [unlogged-tables-emptied] postgres-1: unlogged tables will be emptied: crm.public.cache
+  note: [sessions-terminated] this plan will terminate sessions: 3 on postgres-2, 14 on postgres-1 (2 in a transaction, 1 listening)

@@ -6,7 +6,7 @@ only: [recreate, switchover]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
   [1] -> #2 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [] -> #3 switchover:postgres-2, writePause, hazard archive-gap, postgres-1 leads and has to be recreated; it has archived nothing for 2 h, and 00000001000000AB waits. What is not archived when the lead moves will be missing from the archive for ever
+  [] -> #3 switchover:postgres-2, writePause, hazard archive-gap, postgres-1 is the leader and must be recreated; it has archived no WAL for 2 h, and 00000001000000AB is waiting. WAL that is not archived before the leader changes will be permanently missing from the archive
   [3] -> #4 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
 ---
 # A leader that is too busy to answer may have stopped archiving.
@@ -15,7 +15,7 @@ only: [recreate, switchover]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
   [1] -> #2 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [] -> #3 switchover:postgres-2, writePause, hazard archive-gap, postgres-1 leads and has to be recreated; its Postgres could not be asked whether the WAL archive works
+  [] -> #3 switchover:postgres-2, writePause, hazard archive-gap, postgres-1 is the leader and must be recreated; PostgreSQL could not be queried, so it is unknown whether WAL archiving works
   [3] -> #4 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
 ---
 seen: { postgres-1: { postgres: { isKnown: true } } }
@@ -23,5 +23,5 @@ only: [recreate, switchover]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
   [1] -> #2 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [] -> #3 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [] -> #3 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [3] -> #4 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3

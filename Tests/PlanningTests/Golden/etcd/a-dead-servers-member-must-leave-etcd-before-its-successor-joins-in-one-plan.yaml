@@ -7,9 +7,9 @@ manifest:
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [] -> #2 write:node-2, compose.yaml (differs) → as declared; env/etcd-4.first-start.env (not there) → written
-  [1,2] -> #3 remove-etcd:etcd-3, left the manifest
+  [1,2] -> #3 remove-etcd:etcd-3, no longer in the manifest
   [3] -> #4 add-etcd:etcd-4, etcd member etcd-4
-  [4] -> #5 promote-etcd:etcd-4, a learner votes once it has caught up
+  [4] -> #5 promote-etcd:etcd-4, a learner becomes a voting member once it has caught up
   [5] -> #6 reload:postgres-2@node-2, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379','10.0.0.12:2379','10.0.0.12:2479'
   [6] -> #7 reload:postgres-1@node-1, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379','10.0.0.12:2379','10.0.0.12:2479'
 ---

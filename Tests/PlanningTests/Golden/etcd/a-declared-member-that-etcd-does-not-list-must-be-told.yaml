@@ -4,4 +4,4 @@ seen:
   etcd-2: connection refused
 concerns: |
   exit 1
-  critical etcd etcd-2: etcd-2 is not among the members of etcd. To do: let it join again: matriarch apply
+  critical etcd etcd-2: etcd-2 is not in etcd's member list. To do: add the member to etcd again: matriarch apply

@@ -2,16 +2,16 @@
 from: bases/the-folder-of-etcd-2-is-gone
 plan: |
   [] -> #1 remove-etcd:etcd-2, etcd lists etcd-2, but its data is gone
-  [1] -> #2 discard-etcd-data:etcd-2, it joins anew, with nothing of its own
+  [1] -> #2 discard-etcd-data:etcd-2, it has lost its data and rejoins as a new member
   [2] -> #3 add-etcd:etcd-2, etcd member etcd-2
-  [3] -> #4 promote-etcd:etcd-2, a learner votes once it has caught up
+  [3] -> #4 promote-etcd:etcd-2, a learner becomes a voting member once it has caught up
 ---
 seen: { etcd-2: removed }
 plan: |
   [] -> #1 remove-etcd:etcd-2, etcd lists etcd-2, but its data is gone
-  [1] -> #2 discard-etcd-data:etcd-2, it joins anew, with nothing of its own
+  [1] -> #2 discard-etcd-data:etcd-2, it has lost its data and rejoins as a new member
   [2] -> #3 add-etcd:etcd-2, etcd member etcd-2
-  [3] -> #4 promote-etcd:etcd-2, a learner votes once it has caught up
+  [3] -> #4 promote-etcd:etcd-2, a learner becomes a voting member once it has caught up
 details: |
   remove-etcd:etcd-2
     does etcd remove etcd_member=etcd-2
@@ -34,12 +34,12 @@ from: bases/the-folder-of-etcd-2-is-gone
 seen: { node-2: { disks: { /srv/etcd: { isOnRoot: true } } } }
 plan: |
   [] -> #1 start:etcd-2@node-2, its container is exited
-  note: etcd-2 on node-2: its data was in /srv/etcd/crm_etcd-2, where nothing is now: is its disk mounted?
+  note: [data-disk-missing] etcd-2 on node-2: its data directory /srv/etcd/crm_etcd-2 is now empty or missing. Check that the disk is mounted
 ---
 seen: { node-2: { disks: { /srv/etcd: { isOnRoot: false, isClosed: true } } } }
 plan: |
   [] -> #1 start:etcd-2@node-2, its container is exited
-  note: etcd-2 on node-2: its data was in /srv/etcd/crm_etcd-2, where nothing is now: is its disk mounted?
+  note: [data-disk-missing] etcd-2 on node-2: its data directory /srv/etcd/crm_etcd-2 is now empty or missing. Check that the disk is mounted
 ---
 seen: { node-2: { disks: { /srv/etcd: { isClosed: null, filled: [crm_etcd-2] } } } }
 plan: |
@@ -53,4 +53,4 @@ seen:
     folders: { etcd-2: /srv/etcd/crm_etcd-2 }
     disks: { /srv/etcd: { free: 90000MiB, isOnRoot: false, filled: [] } }
 plan: |
-  blocked: etcd-2: nothing is left in /srv/etcd/crm_etcd-2, and no other member has its data; expected its data, or no trace of it. To do: If the data is on another disk, mount that. If it is lost, run on node-2: cd /opt/crm && docker compose rm -sf etcd-2; docker volume rm crm_etcd-2. Then matriarch apply makes a new etcd.
+  blocked: [etcd-all-data-lost] etcd-2: its data directory /srv/etcd/crm_etcd-2 is empty, and so are those of all other etcd members; expected either the member's data, or no container and no volume. To do: If the data is on another disk, mount that disk. If the data is lost, run on node-2: cd /opt/crm && docker compose rm -sf etcd-2; docker volume rm crm_etcd-2. Then matriarch apply creates a new etcd cluster.

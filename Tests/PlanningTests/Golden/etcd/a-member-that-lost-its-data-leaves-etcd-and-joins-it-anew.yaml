@@ -4,9 +4,9 @@ seen: { etcd-2: restarting }
 seen: { etcd-2: { container: { hasLostData: true } } }
 plan: |
   [] -> #1 remove-etcd:etcd-2, etcd lists etcd-2, but its data is gone
-  [1] -> #2 discard-etcd-data:etcd-2, it joins anew, with nothing of its own
+  [1] -> #2 discard-etcd-data:etcd-2, it has lost its data and rejoins as a new member
   [2] -> #3 add-etcd:etcd-2, etcd member etcd-2
-  [3] -> #4 promote-etcd:etcd-2, a learner votes once it has caught up
+  [3] -> #4 promote-etcd:etcd-2, a learner becomes a voting member once it has caught up
 details: |
   remove-etcd:etcd-2
     does etcd remove etcd_member=etcd-2
@@ -43,4 +43,4 @@ seen:
 plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared
   [1] -> #2 remove-etcd:etcd-2, etcd lists etcd-2, but its data is gone
-  blocked: etcd-2: its data in /srv/etcd on node-2 is gone, so it fails again and again; expected an empty data directory, as for any member that joins. To do: Remove its container and empty /srv/etcd on node-2, then try again.
+  blocked: [etcd-data-directory-stale] etcd-2: its data in /srv/etcd on node-2 is gone, so its container keeps failing; expected an empty data directory, which every joining member needs. To do: Remove its container and empty /srv/etcd on node-2, then try again.

@@ -10,11 +10,11 @@ seen:
       "": { id: 2392720837, isLearner: true, peerURLs: ["http://10.0.0.99:2380"], hasStarted: false }
 only: [-etcd]
 plan: |
-  [] -> #1 remove-etcd:8e9e05c5, left the manifest
+  [] -> #1 remove-etcd:8e9e05c5, no longer in the manifest
   [1] -> #2 add-etcd:etcd-4, etcd member etcd-4
-  [2] -> #3 promote-etcd:etcd-4, a learner votes once it has caught up
+  [2] -> #3 promote-etcd:etcd-4, a learner becomes a voting member once it has caught up
   [3] -> #4 add-etcd:etcd-5, etcd member etcd-5
-  [4] -> #5 promote-etcd:etcd-5, a learner votes once it has caught up
+  [4] -> #5 promote-etcd:etcd-5, a learner becomes a voting member once it has caught up
 ---
 only: ["remove-etcd:"]
 later: {}

@@ -16,6 +16,6 @@ details: |
 ---
 seen: { etcd-2: restarting }
 plan: |
-  [] -> #1 discard-etcd-data:etcd-2, etcd removed it earlier, so its old data cannot be used again
+  [] -> #1 discard-etcd-data:etcd-2, it was removed from etcd earlier, so its old data cannot be reused
   [1] -> #2 add-etcd:etcd-2, etcd member etcd-2
-  [2] -> #3 promote-etcd:etcd-2, a learner votes once it has caught up
+  [2] -> #3 promote-etcd:etcd-2, a learner becomes a voting member once it has caught up

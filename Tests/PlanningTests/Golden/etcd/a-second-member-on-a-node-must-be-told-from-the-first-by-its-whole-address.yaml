@@ -6,6 +6,6 @@ manifest:
 only: [etcd]
 plan: |
   [] -> #1 add-etcd:etcd-4, etcd member etcd-4
-  [1] -> #2 promote-etcd:etcd-4, a learner votes once it has caught up
+  [1] -> #2 promote-etcd:etcd-4, a learner becomes a voting member once it has caught up
   [2] -> #3 add-etcd:etcd-5, etcd member etcd-5
-  [3] -> #4 promote-etcd:etcd-5, a learner votes once it has caught up
+  [3] -> #4 promote-etcd:etcd-5, a learner becomes a voting member once it has caught up

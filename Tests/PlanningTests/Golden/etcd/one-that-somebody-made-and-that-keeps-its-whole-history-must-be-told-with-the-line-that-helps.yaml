@@ -5,23 +5,23 @@ seen:
       managedBy: null
       environment: { ETCD_AUTO_COMPACTION_MODE: null, ETCD_AUTO_COMPACTION_RETENTION: null }
 plan: |
-  note: etcd-1 on node-1 was made by hand and matches
-  note: etcd-2 on node-2 was made by hand and matches
-  note: nothing compacts the database of etcd-1, etcd-2: it grows until it is full, and then nobody can write. Write environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
+  note: [container-adopted] etcd-1 on node-1 was made by hand and matches
+  note: [container-adopted] etcd-2 on node-2 was made by hand and matches
+  note: [etcd-compaction-disabled] automatic compaction is disabled on etcd-1, etcd-2. etcd's database grows until it is full, and then writes fail. Set environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
 ---
 seen:
   etcd-1 etcd-2: { container: { environment: { ETCD_AUTO_COMPACTION_RETENTION: "0" } } }
 plan: |
-  note: etcd-1 on node-1 was made by hand and matches
-  note: etcd-2 on node-2 was made by hand and matches
-  note: nothing compacts the database of etcd-1, etcd-2: it grows until it is full, and then nobody can write. Write environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
+  note: [container-adopted] etcd-1 on node-1 was made by hand and matches
+  note: [container-adopted] etcd-2 on node-2 was made by hand and matches
+  note: [etcd-compaction-disabled] automatic compaction is disabled on etcd-1, etcd-2. etcd's database grows until it is full, and then writes fail. Set environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
 ---
 # Its variables or its options say otherwise.
 seen:
   etcd-1 etcd-2: { container: { environment: { ETCD_AUTO_COMPACTION_RETENTION: "8" } } }
 plan: |
-  note: etcd-1 on node-1 was made by hand and matches
-  note: etcd-2 on node-2 was made by hand and matches
+  note: [container-adopted] etcd-1 on node-1 was made by hand and matches
+  note: [container-adopted] etcd-2 on node-2 was made by hand and matches
 ---
 seen:
   etcd-1 etcd-2:
@@ -29,13 +29,13 @@ seen:
       command: [etcd, --auto-compaction-retention=1h]
       environment: { ETCD_AUTO_COMPACTION_RETENTION: null }
 plan: |
-  note: etcd-1 on node-1 was made by hand and matches
-  note: etcd-2 on node-2 was made by hand and matches
+  note: [container-adopted] etcd-1 on node-1 was made by hand and matches
+  note: [container-adopted] etcd-2 on node-2 was made by hand and matches
 ---
 seen: { etcd-1 etcd-2: { container: { command: [etcd, --config-file=/etc/etcd.yaml] } } }
 plan: |
-  note: etcd-1 on node-1 was made by hand and matches
-  note: etcd-2 on node-2 was made by hand and matches
+  note: [container-adopted] etcd-1 on node-1 was made by hand and matches
+  note: [container-adopted] etcd-2 on node-2 was made by hand and matches
 ---
 applied: {}
 manifest: { etcd: { environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } } }

@@ -8,10 +8,10 @@ plan: |
 # Nobody can write anyway.
 seen: { etcd-1: { isHealthy: false, alarm: NOSPACE } }
 plan: |
-  [] -> #1 compact-etcd:etcd-1, etcd's database is full, so nobody can write
-  [1] -> #2 defragment-etcd:etcd-1, etcd's database is full, so nobody can write
-  [2] -> #3 disarm-etcd:etcd-1, etcd's database is full, so nobody can write
-  alarm: etcd-1 has a full database, and takes no writes
+  [] -> #1 compact-etcd:etcd-1, etcd's database is full, so writes are failing
+  [1] -> #2 defragment-etcd:etcd-1, etcd's database is full, so writes are failing
+  [2] -> #3 disarm-etcd:etcd-1, etcd's database is full, so writes are failing
+  alarm: etcd-1 has a full database and rejects writes
 ---
 applied: { etcd: { members: { etcd-3: null } } }
 seen: { etcd-1 etcd-2: { size: 1800MiB } }

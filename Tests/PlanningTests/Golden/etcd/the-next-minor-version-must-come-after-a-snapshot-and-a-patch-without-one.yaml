@@ -8,14 +8,14 @@ plan: |
   [] -> #1 pull:node-1:quay.io/coreos/etcd:v3.6.4, quay.io/coreos/etcd:v3.6.4 is not on node-1
   [] -> #2 pull:node-2:quay.io/coreos/etcd:v3.6.4, quay.io/coreos/etcd:v3.6.4 is not on node-2
   [] -> #3 pull:node-3:quay.io/coreos/etcd:v3.6.4, quay.io/coreos/etcd:v3.6.4 is not on node-3
-  [1,2,3] -> #4 check-etcd:etcd-1, etcd 3.6.4 does not start where there are some
-  [1,2,3] -> #5 check-etcd:etcd-2, etcd 3.6.4 does not start where there are some
-  [1,2,3] -> #6 check-etcd:etcd-3, etcd 3.6.4 does not start where there are some
+  [1,2,3] -> #4 check-etcd:etcd-1, etcd 3.6.4 does not start if its data contains v2 API keys
+  [1,2,3] -> #5 check-etcd:etcd-2, etcd 3.6.4 does not start if its data contains v2 API keys
+  [1,2,3] -> #6 check-etcd:etcd-3, etcd 3.6.4 does not start if its data contains v2 API keys
   [4,5,6] -> #7 snapshot:etcd, a backup before the upgrade to etcd 3.6.4; it stays in the volume, for etcdutl snapshot restore
   [7] -> #8 recreate:etcd-1@node-1, image quay.io/coreos/etcd:v3.5.32 → quay.io/coreos/etcd:v3.6.4
   [8] -> #9 recreate:etcd-2@node-2, image quay.io/coreos/etcd:v3.5.33 → quay.io/coreos/etcd:v3.6.4
   [9] -> #10 recreate:etcd-3@node-3, image quay.io/coreos/etcd:v3.5.32 → quay.io/coreos/etcd:v3.6.4
-  note: etcd 3.6.4 can be stopped by whoever reaches its ports: requests fill its memory. Under etcd, write the image of v3.6.14 or a later 3.6, and apply
+  note: [etcd-version-vulnerable] etcd 3.6.4 has a denial-of-service vulnerability: anyone who can reach its ports can exhaust its memory. Set etcd.image to v3.6.14 or a later 3.6, and apply
 ---
 manifest: { etcd: { environment: { ETCD_V2_DEPRECATION: write-only-skip-check } } }
 only: [check-etcd, snapshot]

@@ -5,13 +5,13 @@ seen:
     { container: { managedBy: null, directory: /srv/shop } }
 only: [blocked]
 plan: |
-  blocked: crm: it runs from /srv/shop on node-1, node-2, node-3; expected the manifest's folder, /opt/crm. To do: Write project: { name: crm, directory: /srv/shop }. In another folder your own compose file would stay in force beside the new one.
+  blocked: [project-directory-mismatch] crm: it runs from /srv/shop on node-1, node-2, node-3; expected the manifest's project directory, /opt/crm. To do: Set project: { name: crm, directory: /srv/shop } in the manifest. With a different directory, your compose file would remain in effect alongside the new one.
 ---
 # No manifest has two.
 seen: { etcd-3 postgres-3 haproxy@node-3: { container: { directory: /root } } }
 only: [blocked, old compose files]
 plan: |
-  note: after the apply, remove the old compose files, if they are still there: docker compose up would bring the old containers back. They are in /root, /srv/shop
+  note: [old-compose-files] after the apply, remove the old compose files, if they are still there: docker compose up would bring the old containers back. They are in /root, /srv/shop
 ---
 manifest: { project: { name: crm, directory: /srv/shop } }
 seen: { etcd-3 postgres-3 haproxy@node-3: { container: { directory: /srv/shop } } }

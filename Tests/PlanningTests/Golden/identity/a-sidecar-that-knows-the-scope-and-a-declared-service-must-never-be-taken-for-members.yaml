@@ -7,4 +7,4 @@ applied:
       volumes: ["x:/home/postgres/pgdata"]
 seen: { exporter@node-3: { container: { environment: { SCOPE: crm } } } }
 plan: |
-  note: exporter on node-3: a container that Matriarch did not make; it is left alone
+  note: [not-in-manifest] exporter on node-3: this container was not created by Matriarch and is left unchanged

@@ -4,11 +4,11 @@ seen: { postgres-1: running }
 seen: { postgres-1: { role: undetermined, state: start failed, view: {} } }
 only: ["recreate:postgres-1"]
 plan: |
-  [] -> #1 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it failed to start, and nobody leads
+  [] -> #1 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it failed to start
 details: |
   recreate:postgres-1
     does container recreate node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
-    if can_be_spared member=postgres-1: mustLast("nobody leads; waiting for an election", after: 20.0 seconds)
+    if can_be_spared member=postgres-1: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-1 service=postgres-1
     until member_healthy member=postgres-1

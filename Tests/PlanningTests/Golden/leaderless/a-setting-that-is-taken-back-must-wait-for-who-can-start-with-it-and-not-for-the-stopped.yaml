@@ -7,5 +7,5 @@ only: [configure]
 details: |
   configure
     does patroni configure configuration={"loop_wait":9}
-    if settled_or_down: mustLast("nobody leads; waiting for an election", after: 20.0 seconds)
+    if settled_or_down: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     until member_healthy member=postgres-2

@@ -4,14 +4,14 @@ seen: { postgres-1: { postgres: {} } }
 ---
 seen: { postgres-1: connection refused, configuration: connection refused, haproxy: { postgres-1: DOWN } }
 plan: |
-  [] -> #1 restart:postgres-1, outage, hazard outage, Patroni does not answer: connection refused
-  alarm: nobody can write, as no member says that it leads
+  [] -> #1 restart:postgres-1, outage, hazard outage, Patroni is not responding: connection refused
+  alarm: writes are failing because no member reports being the leader
 details: |
   restart:postgres-1
     does container restart node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if still_broken member=postgres-1: mustLast("postgres-1 may recover by itself", after: 15.0 seconds)
-    if can_be_spared member=postgres-1: mustLast("nobody leads; waiting for an election", after: 20.0 seconds)
+    if can_be_spared member=postgres-1: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-1 service=postgres-1
     until member_healthy member=postgres-1
 ---

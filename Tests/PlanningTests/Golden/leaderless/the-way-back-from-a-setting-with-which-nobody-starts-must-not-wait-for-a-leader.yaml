@@ -8,13 +8,13 @@ seen:
   postgres-1: { role: replica, state: start failed, view: { members: [] } }
 plan: |
   [] -> #1 configure, configuration.postgresql.parameters.wal_buffers "900GB" → "16MB"
-  note: postgres-1: it failed to start, and nobody leads; Matriarch does not touch it
-  alarm: nobody can write, as no member says that it leads
-  alarm: postgres-1 failed to start, and nobody leads
+  note: [member-left-alone] postgres-1: it failed to start; this plan does not change the member
+  alarm: writes are failing because no member reports being the leader
+  alarm: postgres-1 failed to start
 details: |
   configure
     does patroni configure configuration={"postgresql":{"parameters":{"wal_buffers":"16MB"}}}
-    if settled_or_down: mustLast("nobody leads; waiting for an election", after: 20.0 seconds)
+    if settled_or_down: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     until member_healthy member=postgres-1
 ---
 # Without anybody's view a silent leader would not be noticed.
@@ -23,15 +23,15 @@ details: |
   configure
     does patroni configure configuration={"postgresql":{"parameters":{"wal_buffers":"16MB"}}}
     if settled_or_down: wait("no member\'s view of the cluster could be read, so there may be a leader")
-    until member_healthy member=postgres-1: wait("postgres-1 failed to start, and nobody leads")
+    until member_healthy member=postgres-1: wait("postgres-1 failed to start")
 ---
 # Whoever starts may come to lead; whoever leads settles it.
 later: { postgres-1: { state: starting, view: { members: [] } } }
 details: |
   configure
     does patroni configure configuration={"postgresql":{"parameters":{"wal_buffers":"16MB"}}}
-    if settled_or_down: wait("nobody leads, but postgres-1 runs and may become the leader")
-    until member_healthy member=postgres-1: wait("postgres-1 is starting, and nobody leads")
+    if settled_or_down: wait("there is no leader, but postgres-1 is running and may become the leader")
+    until member_healthy member=postgres-1: wait("postgres-1 is starting")
 ---
 later:
   postgres-1:

@@ -10,13 +10,13 @@ plan: |
   [4] -> #5 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
   [4] -> #6 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
   [4] -> #7 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
-  [5,6,7] -> #8 checkpoint:postgres-1, postgres-1 hands over the lead
-  [8] -> #9 switchover:postgres-2, writePause, postgres-1 leads and is to be removed
+  [5,6,7] -> #8 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [8] -> #9 switchover:postgres-2, writePause, postgres-1 is the leader and will be removed
   [9] -> #10 reload:haproxy@node-1:2, members have moved
   [9] -> #11 reload:haproxy@node-2:2, members have moved
   [9] -> #12 reload:haproxy@node-3:2, members have moved
-  [10,11,12] -> #13 remove:postgres-1, replicaRestart, hazard single-copy, left the manifest
-  [13] -> #14 remove-files:node-1, left the manifest
+  [10,11,12] -> #13 remove:postgres-1, replicaRestart, hazard single-copy, no longer in the manifest
+  [13] -> #14 remove-files:node-1, no longer in the manifest
 ---
 # Also where HAProxy gets another image itself.
 manifest: { haproxy: { image: "haproxy:3.1" } }
@@ -32,20 +32,20 @@ plan: |
   [8] -> #9 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
   [8] -> #10 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
   [8] -> #11 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
-  [9,10,11] -> #12 checkpoint:postgres-1, postgres-1 hands over the lead
-  [12] -> #13 switchover:postgres-2, writePause, postgres-1 leads and is to be removed
+  [9,10,11] -> #12 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [12] -> #13 switchover:postgres-2, writePause, postgres-1 is the leader and will be removed
   [13] -> #14 reload:haproxy@node-1:2, members have moved
   [13] -> #15 reload:haproxy@node-2:2, members have moved
   [13] -> #16 reload:haproxy@node-3:2, members have moved
-  [14,15,16] -> #17 remove:postgres-1, replicaRestart, hazard single-copy, left the manifest
+  [14,15,16] -> #17 remove:postgres-1, replicaRestart, hazard single-copy, no longer in the manifest
   [17] -> #18 recreate:haproxy@node-1, writePause, image haproxy:3.0 → haproxy:3.1
   [18] -> #19 recreate:haproxy@node-2, writePause, image haproxy:3.0 → haproxy:3.1
   [19] -> #20 recreate:haproxy@node-3, writePause, image haproxy:3.0 → haproxy:3.1
-  [17] -> #21 remove-files:node-1, left the manifest
+  [17] -> #21 remove-files:node-1, no longer in the manifest
 ---
 manifest: { haproxy: { ports: { write: 6000 } } }
 only: [blocked]
 plan: |
-  blocked: haproxy on node-1: it gets new ports or mounts, so it is recreated last. Until then it would not find postgres-2, the next leader, at its new address; expected that clients can always reach the leader. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
-  blocked: haproxy on node-2: it gets new ports or mounts, so it is recreated last. Until then it would not find postgres-2, the next leader, at its new address; expected that clients can always reach the leader. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
-  blocked: haproxy on node-3: it gets new ports or mounts, so it is recreated last. Until then it would not find postgres-2, the next leader, at its new address; expected that clients can always reach the leader. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-1: its ports or mounts change, so it is recreated last. Until then it could not reach postgres-2, the next leader, at its new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-2: its ports or mounts change, so it is recreated last. Until then it could not reach postgres-2, the next leader, at its new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-3: its ports or mounts change, so it is recreated last. Until then it could not reach postgres-2, the next leader, at its new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.

@@ -6,8 +6,8 @@ plan: |
   [] -> #2 write:node-3, haproxy/haproxy.cfg (differs) → as declared
   [1,2] -> #3 start:haproxy@node-3, its container is exited
   [3] -> #4 reload:haproxy@node-3, members have not moved yet; postgres-1 is still at 10.0.0.11:5432
-  [4] -> #5 checkpoint:postgres-1, postgres-1 hands over the lead
-  [5] -> #6 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [4] -> #5 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [5] -> #6 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [6] -> #7 recreate:postgres-1, replicaRestart, environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.0.0.11:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.11:8008"}} → {"postgresql":{"connect_address":"10.0.0.11:6432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.11:9008"}}; ports 5432:5432, 10.0.0.11:8008:8008 → 6432:5432, 10.0.0.11:9008:8008
   [7] -> #8 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-1
   [7] -> #9 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-1

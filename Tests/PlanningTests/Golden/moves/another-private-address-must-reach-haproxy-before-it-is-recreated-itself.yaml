@@ -30,8 +30,8 @@ plan: |
   [11] -> #12 reload:haproxy@node-1:2, members have moved; postgres-1 is still at 10.1.0.1:5432
   [11] -> #13 reload:haproxy@node-2:2, members have moved; postgres-1 is still at 10.1.0.1:5432
   [11] -> #14 reload:haproxy@node-3:2, members have moved; postgres-1 is still at 10.1.0.1:5432
-  [12,13,14] -> #15 checkpoint:postgres-1, postgres-1 hands over the lead
-  [15] -> #16 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [12,13,14] -> #15 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [15] -> #16 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [16] -> #17 recreate:postgres-1, replicaRestart, environment.ETCD3_HOSTS '10.1.0.1:2379','10.1.0.2:2379','10.1.0.3:2379' → '10.2.0.1:2379','10.2.0.2:2379','10.2.0.3:2379'; environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.1.0.1:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.1.0.1:8008"}} → {"postgresql":{"connect_address":"10.2.0.1:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.2.0.1:8008"}}; ports 10.1.0.1:5432:5432, 10.1.0.1:8008:8008 → 10.2.0.1:5432:5432, 10.2.0.1:8008:8008
   [17] -> #18 reload:haproxy@node-1:3, members have moved
   [17] -> #19 reload:haproxy@node-2:3, members have moved

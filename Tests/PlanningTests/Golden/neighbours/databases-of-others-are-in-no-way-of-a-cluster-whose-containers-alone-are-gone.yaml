@@ -8,9 +8,9 @@ seen:
       - { name: crm-restored, isPatroni: true, ports: [] }
 only: [postgres, blocked]
 plan: |
-  [] -> #1 create:postgres-1, its container is gone, but its data is there
-  [] -> #2 create:postgres-2, its container is gone, but its data is there
-  [] -> #3 create:postgres-3, its container is gone, but its data is there
+  [] -> #1 create:postgres-1, its container is gone, but its data still exists
+  [] -> #2 create:postgres-2, its container is gone, but its data still exists
+  [] -> #3 create:postgres-3, its container is gone, but its data still exists
 ---
 # Unless it runs there.
 seen:
@@ -19,7 +19,7 @@ seen:
       - { name: store-db-1, project: store, isPatroni: true, scope: crm, ports: [] }
 only: [postgres, blocked]
 plan: |
-  blocked: crm: a Patroni cluster runs here already: store-db-1 on node-1; expected the cluster that the manifest means, or none. To do: If it is the one that you mean, write project: { name: store, directory: /opt/crm }. If you want a new cluster beside it, give the new one another name.
+  blocked: [existing-cluster] crm: a Patroni cluster is already running on these servers: store-db-1 on node-1; expected either the cluster that the manifest describes or no cluster. To do: To manage this cluster, set project: { name: store, directory: /opt/crm } in the manifest. To create a new cluster alongside it, choose a different name.
   alarm: postgres-1 has no container
   alarm: postgres-2 has no container
   alarm: postgres-3 has no container

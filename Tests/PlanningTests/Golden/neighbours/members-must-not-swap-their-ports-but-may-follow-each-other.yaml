@@ -8,7 +8,7 @@ manifest:
       postgres-3: { ports: { postgres: 5432, patroni: 8008 } }
 only: [blocked]
 plan: |
-  blocked: postgres-2 on node-2: port 5433 is still held by postgres-3 at that moment of the plan; expected a port that is free. To do: Give postgres-2 a port that nobody has, and apply. Then give it port 5433.
+  blocked: [port-swap] postgres-2 on node-2: port 5433 would still be in use by postgres-3 at this point in the plan; expected a free port. To do: Assign postgres-2 an unused port and apply. Then change it to port 5433 and apply again.
 ---
 # postgres-2 goes first.
 manifest:

@@ -13,7 +13,7 @@ seen:
         ports: []
 only: [bootstrap, blocked]
 plan: |
-  blocked: crm: databases of others run here already: the container wiki-db-1 on node-1, the program etcd on node-1; expected a manifest that says that it means another one. To do: The new cluster begins empty beside them, and leaves them alone. If you want that, write project: { name: crm }. Matriarch cannot adopt a Postgres without Patroni: dump its data, and load it into the new cluster (matriarch backup load).
+  blocked: [other-databases] crm: other databases are already running on these servers: the container wiki-db-1 on node-1, the program etcd on node-1; expected the manifest to confirm that it describes a separate cluster. To do: The new cluster would start empty and would not affect these databases. To confirm that, set project: { name: crm }. Matriarch cannot adopt a PostgreSQL server that runs without Patroni: dump its data and load it into the new cluster (matriarch backup load).
 ---
 manifest: { project: { name: crm } }
 only: [bootstrap, blocked]

@@ -6,7 +6,7 @@ seen:
 only: [bootstrap, blocked]
 plan: |
   [] -> #1 bootstrap:postgres-1, the cluster does not exist yet
-  blocked: haproxy on node-1: port 5000 is held by the container web; expected a port that is free. To do: Give haproxy another port in the manifest, or free port 5000 on node-1.
+  blocked: [port-in-use] haproxy on node-1: port 5000 is in use by the container web; expected a free port. To do: Assign haproxy a different port in the manifest, or free port 5000 on node-1.
 ---
 seen:
   node-1:
@@ -15,7 +15,7 @@ seen:
 only: [bootstrap, blocked]
 plan: |
   [] -> #1 bootstrap:postgres-1, the cluster does not exist yet
-  blocked: haproxy on node-1: port 5000 is held by the container web; expected a port that is free. To do: Give haproxy another port in the manifest, or free port 5000 on node-1.
+  blocked: [port-in-use] haproxy on node-1: port 5000 is in use by the container web; expected a free port. To do: Assign haproxy a different port in the manifest, or free port 5000 on node-1.
 ---
 seen: { node-1: { neighbours: { web: { ports: [{ host: 81, container: 80, transport: tcp }] } } } }
 only: [bootstrap, blocked]

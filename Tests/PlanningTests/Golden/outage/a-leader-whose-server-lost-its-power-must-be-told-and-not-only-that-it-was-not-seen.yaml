@@ -5,5 +5,4 @@ seen:
     { pg_write postgres-1: DOWN, pg_write postgres-2: DOWN, pg_write postgres-3: DOWN }
 only: [crm is down, wait half a minute]
 status: |
-  crm is down: nobody can write, as node-1 could not be checked, and no other member leads (and 1 more).
-  next        wait half a minute, as Patroni elects a leader by itself. If nobody leads then: matriarch recover --dry-run
+  crm is down: writes are failing because node-1 could not be checked, and no other member is the leader [no-leader] (and 1 more).

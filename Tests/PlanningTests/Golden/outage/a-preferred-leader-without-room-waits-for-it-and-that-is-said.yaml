@@ -2,4 +2,4 @@
 applied: { rollout: { preferredLeader: postgres-3 } }
 seen: { node-3: { freeSpace: 67MiB, diskSize: 15GiB } }
 plan: |
-  note: postgres-3 is the preferred leader. It gets the lead once there is room: node-3 has 67 MiB free
+  note: [preferred-leader-pending] postgres-3 is the preferred leader. The switchover is postponed until there is enough disk space: node-3 has 67 MiB free

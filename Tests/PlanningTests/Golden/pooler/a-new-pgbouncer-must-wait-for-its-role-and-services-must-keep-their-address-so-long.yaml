@@ -6,8 +6,8 @@ seen: { node-3: no route to host }
 manifest: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 only: [pooler, shop]
 plan: |
-  note: pooler has to wait: its role in the database has yet to get its password. That needs a leader, every server, and no failsafe mode
-  note: shop has to wait: its role in the database has yet to get its password. That needs a leader, every server, and no failsafe mode
+  note: [change-postponed] pooler has to wait: the password of its database role has not been set yet. Setting it requires a leader, all servers to be reachable, and Patroni's failsafe mode to be inactive
+  note: [change-postponed] shop has to wait: the password of its database role has not been set yet. Setting it requires a leader, all servers to be reachable, and Patroni's failsafe mode to be inactive
 ---
 applied: { services: { shop: { image: "w:1", environment: { DB: "${database.poolerHost}" } } } }
 manifest: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
@@ -16,4 +16,4 @@ plan: |
   [] -> #1 create:pooler@node-1, no container of pooler on node-1
   [1] -> #2 create:pooler@node-2, no container of pooler on node-2
   [2] -> #3 recreate:shop@node-1, environment.DB haproxy → pooler
-  note: shop: nobody answers there for some seconds while it restarts, as no other server runs it
+  note: [service-briefly-unavailable] shop: unavailable for a few seconds during the restart, because no other server runs the same service

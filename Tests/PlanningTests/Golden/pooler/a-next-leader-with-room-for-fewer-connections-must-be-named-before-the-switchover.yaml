@@ -7,12 +7,12 @@ seen:
     pendingParameters: { max_connections: { old: "100", new: "400" } }
 command: switchover --to postgres-2
 plan: |
-  [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
+  [] -> #1 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [1] -> #2 switchover:postgres-2, writePause, postgres-2 becomes the leader
-  note: postgres-2 allows 100 connections until it restarts, and PgBouncer may open 300. Once it leads, clients may be refused. Restart it before: matriarch restart postgres-2
+  note: [pooler-exceeds-max-connections] postgres-2 allows only 100 connections until it restarts, but PgBouncer may open 300. Clients may be refused once postgres-2 is the leader. Restart it first: matriarch restart postgres-2
 ---
 # It has room for all.
 command: switchover --to postgres-3
 plan: |
-  [] -> #1 checkpoint:postgres-1, postgres-1 hands over the lead
+  [] -> #1 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [1] -> #2 switchover:postgres-3, writePause, postgres-3 becomes the leader

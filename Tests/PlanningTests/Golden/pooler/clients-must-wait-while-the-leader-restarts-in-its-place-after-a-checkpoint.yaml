@@ -12,14 +12,14 @@ details: |
     does patroni restart member=postgres-1
     while clients wait at the pooler on node-1
     while clients wait at the pooler on node-2
-    if restart_pending member=postgres-1: unneeded("Patroni does not ask postgres-1 to restart yet", patience: 35.0 seconds)
+    if restart_pending member=postgres-1: unneeded("Patroni does not report a pending restart for postgres-1 yet", patience: 35.0 seconds)
     if cluster_settled
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
     until no_pending_restart member=postgres-1
   restart-postgres:postgres-2
     does patroni restart member=postgres-2
-    if restart_pending member=postgres-2: unneeded("Patroni does not ask postgres-2 to restart yet", patience: 35.0 seconds)
+    if restart_pending member=postgres-2: unneeded("Patroni does not report a pending restart for postgres-2 yet", patience: 35.0 seconds)
     if others_streaming member=postgres-1
     if cluster_settled
     if not_leading member=postgres-2
@@ -28,7 +28,7 @@ details: |
     until no_pending_restart member=postgres-2
   restart-postgres:postgres-3
     does patroni restart member=postgres-3
-    if restart_pending member=postgres-3: unneeded("Patroni does not ask postgres-3 to restart yet", patience: 35.0 seconds)
+    if restart_pending member=postgres-3: unneeded("Patroni does not report a pending restart for postgres-3 yet", patience: 35.0 seconds)
     if others_streaming member=postgres-1
     if cluster_settled
     if not_leading member=postgres-3

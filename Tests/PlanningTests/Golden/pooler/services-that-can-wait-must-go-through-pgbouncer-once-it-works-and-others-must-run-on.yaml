@@ -37,7 +37,7 @@ manifest: { pooler: null }
 only: [create, remove]
 plan: |
   [] -> #1 recreate:shop@node-1, environment.DB pooler:6432 → haproxy:5000
-  [1] -> #2 remove:pooler@node-1, outage, hazard outage, left the manifest; clients that connect through it need another address
-  [2] -> #3 remove-files:node-1, left the manifest
-  [1] -> #4 remove:pooler@node-2, outage, hazard outage, left the manifest; clients that connect through it need another address
-  [4] -> #5 remove-files:node-2, left the manifest
+  [1] -> #2 remove:pooler@node-1, outage, hazard outage, no longer in the manifest; clients that connect through it need another address
+  [2] -> #3 remove-files:node-1, no longer in the manifest
+  [1] -> #4 remove:pooler@node-2, outage, hazard outage, no longer in the manifest; clients that connect through it need another address
+  [4] -> #5 remove-files:node-2, no longer in the manifest

@@ -5,7 +5,7 @@ manifest: { postgres: { roles: { web: { connections: null } } } }
 only: [pooler]
 plan: |
   [] -> #1 reload:pooler@node-1, pooler/read.ini (differs) → as declared
-  note: PgBouncer keeps the connection limit of web until its next start: matriarch restart pooler
+  note: [pooler-restart-needed] PgBouncer keeps enforcing the old connection limit for web until it restarts. Run: matriarch restart pooler
 ---
 applied: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 seen:
@@ -17,4 +17,4 @@ seen:
 only: [pooler, PgBouncer]
 plan: |
   [] -> #1 reload:pooler@node-1, hazard login-options, pooler/write.ini (differs) → as declared
-  note: PgBouncer has so far ignored the settings in a client's options parameter. After this apply it refuses logins that send them. To have it apply the settings that docs/applications.md lists, run: matriarch restart pooler
+  note: [pooler-login-options] PgBouncer has so far ignored the settings in a client's options parameter. After this apply it refuses logins that send them. To have it apply the settings that docs/applications.md lists, run: matriarch restart pooler

@@ -2,13 +2,13 @@
 seen: { postgres-2: exited }
 command: recover --keep postgres-2 postgres-1 postgres-3
 plan: |
-  [] -> #1 stop:postgres-1, outage, hazard outage, nobody may write until one leads
-  [1] -> #2 stop:postgres-3, outage, hazard outage, nobody may write until one leads
+  [] -> #1 stop:postgres-1, outage, hazard outage, writes must stop until there is a single leader
+  [1] -> #2 stop:postgres-3, outage, hazard outage, writes must stop until there is a single leader
   [2] -> #3 set-aside:postgres-1, it may have rows that postgres-2 lacks
   [2] -> #4 set-aside:postgres-3, it may have rows that postgres-2 lacks
-  [3,4] -> #5 recover:postgres-2, it goes on with its own data, whatever others wrote since
+  [3,4] -> #5 recover:postgres-2, it continues from its own data, ignoring what other members have written since
   [5] -> #6 forget-leaders, postgres-2 becomes the leader
-  [6] -> #7 start:postgres-2, the cluster goes on with its data
-  [7] -> #8 check:postgres-2, the others follow it only if it has what it was chosen by
+  [6] -> #7 start:postgres-2, the cluster continues with this member's data
+  [7] -> #8 check:postgres-2, the other members follow it only if it still has the data that it was chosen for
   [8] -> #9 start:postgres-1, it follows postgres-2
   [8] -> #10 start:postgres-3, it follows postgres-2

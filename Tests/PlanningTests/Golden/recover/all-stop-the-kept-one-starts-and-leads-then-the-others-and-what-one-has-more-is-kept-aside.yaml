@@ -1,17 +1,17 @@
 seen: { postgres-2: { role: leader } }
 command: recover --keep postgres-1 postgres-2
 plan: |
-  [] -> #1 stop:postgres-2, outage, hazard outage, nobody may write until one leads
-  [1] -> #2 stop:postgres-3, outage, hazard outage, nobody may write until one leads
-  [2] -> #3 stop:postgres-1, outage, hazard outage, nobody may write until one leads
+  [] -> #1 stop:postgres-2, outage, hazard outage, writes must stop until there is a single leader
+  [1] -> #2 stop:postgres-3, outage, hazard outage, writes must stop until there is a single leader
+  [2] -> #3 stop:postgres-1, outage, hazard outage, writes must stop until there is a single leader
   [3] -> #4 set-aside:postgres-2, it may have rows that postgres-1 lacks
-  [4] -> #5 recover:postgres-1, it goes on with its own data, whatever others wrote since
+  [4] -> #5 recover:postgres-1, it continues from its own data, ignoring what other members have written since
   [5] -> #6 forget-leaders, postgres-1 becomes the leader
-  [6] -> #7 start:postgres-1, the cluster goes on with its data
-  [7] -> #8 check:postgres-1, the others follow it only if it has what it was chosen by
+  [6] -> #7 start:postgres-1, the cluster continues with this member's data
+  [7] -> #8 check:postgres-1, the other members follow it only if it still has the data that it was chosen for
   [8] -> #9 start:postgres-2, it follows postgres-1
   [8] -> #10 start:postgres-3, it follows postgres-1
-  alarm: more than one member says that it leads: postgres-1, postgres-2; each may have rows that the other lacks
+  alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 details: |
   stop:postgres-2
     does container stop node=node-2 role=postgres service=postgres-2
@@ -30,26 +30,26 @@ details: |
     until container_stopped node=node-1 service=postgres-1
   set-aside:postgres-2
     does database set_aside member=postgres-2
-    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 runs again")
+    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 is running again")
     until command_succeeded
   recover:postgres-1
     does database begin_timeline copied=false member=postgres-1 newest=2 position=0/90148A0 timeline=1
-    if container_down node=node-1 service=postgres-1: wait("the container of postgres-1 on node-1 runs again")
-    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 runs again")
-    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 runs again")
+    if container_down node=node-1 service=postgres-1: wait("the container of postgres-1 on node-1 is running again")
+    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 is running again")
+    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 is running again")
     until command_succeeded
   forget-leaders
     does patroni forget_leaders
-    if container_down node=node-1 service=postgres-1: wait("the container of postgres-1 on node-1 runs again")
-    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 runs again")
-    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 runs again")
+    if container_down node=node-1 service=postgres-1: wait("the container of postgres-1 on node-1 is running again")
+    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 is running again")
+    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 is running again")
     until command_succeeded
   start:postgres-1
     does container start node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
-    if container_down node=node-1 service=postgres-1: wait("the container of postgres-1 on node-1 runs again")
-    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 runs again")
-    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 runs again")
+    if container_down node=node-1 service=postgres-1: wait("the container of postgres-1 on node-1 is running again")
+    if container_down node=node-2 service=postgres-2: wait("the container of postgres-2 on node-2 is running again")
+    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 is running again")
     until leads_first member=postgres-1
   check:postgres-1
     does database check_timeline member=postgres-1 position=0/90148A0 timeline=1
@@ -66,26 +66,26 @@ details: |
 # Who leads only since all were compared is not stopped.
 command: recover --keep postgres-1
 plan: |
-  blocked: postgres-2: it has become a leader meanwhile; expected the same leaders as when the data was compared. To do: Compare them again: matriarch recover.
-  alarm: more than one member says that it leads: postgres-1, postgres-2; each may have rows that the other lacks
+  blocked: [recovery-state-changed] postgres-2: it has become a leader in the meantime; expected the same leaders as when the data was compared. To do: Run matriarch recover again to repeat the comparison.
+  alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 ---
 # A member without a container holds nothing up.
 seen: { postgres-3: removed }
 command: recover --keep postgres-1 postgres-2
 plan: |
-  [] -> #1 stop:postgres-2, outage, hazard outage, nobody may write until one leads
-  [1] -> #2 stop:postgres-1, outage, hazard outage, nobody may write until one leads
+  [] -> #1 stop:postgres-2, outage, hazard outage, writes must stop until there is a single leader
+  [1] -> #2 stop:postgres-1, outage, hazard outage, writes must stop until there is a single leader
   [2] -> #3 set-aside:postgres-2, it may have rows that postgres-1 lacks
-  [3] -> #4 recover:postgres-1, it goes on with its own data, whatever others wrote since
+  [3] -> #4 recover:postgres-1, it continues from its own data, ignoring what other members have written since
   [4] -> #5 forget-leaders, postgres-1 becomes the leader
-  [5] -> #6 start:postgres-1, the cluster goes on with its data
-  [6] -> #7 check:postgres-1, the others follow it only if it has what it was chosen by
+  [5] -> #6 start:postgres-1, the cluster continues with this member's data
+  [6] -> #7 check:postgres-1, the other members follow it only if it still has the data that it was chosen for
   [7] -> #8 start:postgres-2, it follows postgres-1
-  alarm: more than one member says that it leads: postgres-1, postgres-2; each may have rows that the other lacks
+  alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
   alarm: postgres-3 has no container
 ---
 manifest: { postgres: { tags: { nofailover: true } } }
 plan: |
-  blocked: postgres-1: its tags keep it from leading; expected a member that may lead. To do: Choose another one by --keep.
-  alarm: more than one member says that it leads: postgres-1, postgres-2; each may have rows that the other lacks
+  blocked: [cannot-keep-member] postgres-1: its tags prevent it from becoming the leader; expected a member that can be promoted. To do: Choose another member with --keep.
+  alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
   alarm: postgres-3 has no container

@@ -11,7 +11,7 @@ details: |
   stop:postgres-3
     does container stop node=node-3 role=postgres service=postgres-3
     if container_is container_id=id-postgres-3 node=node-3 service=postgres-3
-    if can_copy_leader member=postgres-3: wait("postgres-3 still has to test whether it can copy the leader")
+    if can_copy_leader member=postgres-3: wait("postgres-3 has not yet tested whether it can clone the leader")
     if not_leading member=postgres-3
     if cluster_settled
     if still_broken member=postgres-3: mustLast("postgres-3 may recover by itself", after: 15.0 seconds)
@@ -19,7 +19,7 @@ details: |
     until container_stopped node=node-3 service=postgres-3
   set-aside:postgres-3
     does database set_aside member=postgres-3
-    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 runs again")
+    if container_down node=node-3 service=postgres-3: wait("the container of postgres-3 on node-3 is running again")
     until command_succeeded
   start:postgres-3
     does container start node=node-3 role=postgres service=postgres-3

@@ -3,14 +3,14 @@ plan: nothing
 ---
 seen: { etcd-1 etcd-3: { isHealthy: false, leaderID: null }, etcd-2: lost }
 plan: |
-  blocked: etcd: etcd-1, etcd-3 have their data, but no quorum; expected that most members lost their data; these members are enough for a quorum. To do: Check that they run and reach each other. Run matriarch start, then matriarch apply.
+  blocked: [etcd-recovery-not-needed] etcd: etcd-1, etcd-3 still have their data and are enough for a quorum, but have not formed one; expected a majority of the members to have lost their data. To do: Check that these members are running and can reach each other. Run matriarch start, then matriarch apply.
   alarm: etcd-1 is not healthy
   alarm: etcd-2 has no container
   alarm: etcd-3 is not healthy
 ---
 seen: { etcd-3: lost }
 plan: |
-  [] -> #1 found-etcd:etcd-1, only 1 of 3 members have their data; matriarch apply adds the others again
+  [] -> #1 found-etcd:etcd-1, only 1 of 3 members have their data; matriarch apply adds the other members back afterward
   alarm: etcd-2 has no container
   alarm: etcd-3 has no container
 details: |
@@ -23,7 +23,7 @@ details: |
 # One that could not be seen may have clients.
 seen: { node-3: no route to host }
 plan: |
-  blocked: crm: node-3 could not be checked; expected every server reachable before etcd starts again with one member: another member that still runs would be a second etcd. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
+  blocked: [server-unreachable] crm: node-3 could not be checked; expected every server to be reachable before etcd is restarted with a single member, because a member that is still running would form a second etcd cluster. To do: Make the server reachable, then try again. If it is permanently lost, make sure that it stays powered off, and remove it from the manifest.
   alarm: etcd-1 is not healthy
   alarm: etcd-2 has no container
   alarm: node-3 could not be checked: no route to host
@@ -33,10 +33,10 @@ applied: {}
 seen: { node-1 node-2 node-3: stopped }
 command: recover
 plan: |
-  alarm: nobody can write, as etcd is stopped, and nobody can lead without it
-  alarm: postgres-1 does not run: its container is exited
-  alarm: postgres-2 does not run: its container is exited
-  alarm: postgres-3 does not run: its container is exited
-  alarm: haproxy on node-1 is exited
-  alarm: haproxy on node-2 is exited
-  alarm: haproxy on node-3 is exited
+  alarm: writes are failing because etcd is stopped, and Patroni cannot elect a leader without it
+  alarm: postgres-1 is not running: its container has exited
+  alarm: postgres-2 is not running: its container has exited
+  alarm: postgres-3 is not running: its container has exited
+  alarm: haproxy on node-1 has exited
+  alarm: haproxy on node-2 has exited
+  alarm: haproxy on node-3 has exited

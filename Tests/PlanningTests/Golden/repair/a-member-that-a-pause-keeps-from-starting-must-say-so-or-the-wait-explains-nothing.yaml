@@ -10,4 +10,4 @@ details: |
     if still_broken member=postgres-3: mustLast("postgres-3 may recover by itself", after: 15.0 seconds)
     if nothing_under_way node=node-3 service=postgres-3
     if can_copy_leader member=postgres-3: refused("Patroni is paused (maintenance mode)")
-    until streaming member=postgres-3: wait("postgres-3 is stopped, and Patroni is paused (maintenance mode): it starts no member until the pause ends (matriarch resume)")
+    until streaming member=postgres-3: wait("postgres-3 is stopped, and Patroni is paused (maintenance mode), so it does not start members until you run matriarch resume")

@@ -11,7 +11,7 @@ details: |
     if not_leading member=postgres-3
     if cluster_settled
     if broken_or_others_streaming member=postgres-3: underWay("postgres-3 is stopped", attempt: nil)
-    if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: its Postgres recovers from a crash", attempt: nil)
+    if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: PostgreSQL is running crash recovery", attempt: nil)
     until streaming member=postgres-3
 ---
 seen: { postgres-3: { container: { work: rewind } } }
@@ -23,7 +23,7 @@ details: |
     if not_leading member=postgres-3
     if cluster_settled
     if broken_or_others_streaming member=postgres-3: underWay("postgres-3 is stopped", attempt: nil)
-    if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: its data is rewound to the leader\'s", attempt: nil)
+    if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: its data is being rewound to match the leader", attempt: nil)
     until streaming member=postgres-3
 ---
 seen: { postgres-3: { container: { work: clone } } }

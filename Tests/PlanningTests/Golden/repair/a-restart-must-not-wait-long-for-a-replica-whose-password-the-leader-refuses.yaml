@@ -20,9 +20,9 @@ details: |
     does patroni restart_now member=postgres-3
     if cluster_settled
     if not_leading member=postgres-3
-    if others_streaming member=postgres-3: wait("postgres-2 is 1023 GiB behind the leader (at most 1MiB)")
+    if others_streaming member=postgres-3: wait("postgres-2 is 1023 GiB behind the leader (limit: 1MiB)")
     if nothing_under_way node=node-3 service=postgres-3
-    until restarted member=postgres-3 since=9:00: wait("postgres-3 is 1023 GiB behind the leader (at most 1MiB)")
+    until restarted member=postgres-3 since=9:00: wait("postgres-3 is 1023 GiB behind the leader (limit: 1MiB)")
 ---
 later: { postgres-3: { replicationState: null } }
 details: |
@@ -30,9 +30,9 @@ details: |
     does patroni restart_now member=postgres-3
     if cluster_settled
     if not_leading member=postgres-3
-    if others_streaming member=postgres-3: wait("postgres-2 is 1023 GiB behind the leader (at most 1MiB)")
+    if others_streaming member=postgres-3: wait("postgres-2 is 1023 GiB behind the leader (limit: 1MiB)")
     if nothing_under_way node=node-3 service=postgres-3
-    until restarted member=postgres-3 since=9:00: failing("postgres-3 is running but does not stream: no. To mend that, give standby the password of the manifest\'s secret again: matriarch psql, then \\password standby", patience: 60.0 seconds)
+    until restarted member=postgres-3 since=9:00: failing("postgres-3 is running but not streaming: no. To fix this, reset the password of standby to the value of the manifest\'s secret: run matriarch psql, then \\password standby", patience: 60.0 seconds)
 ---
 later: { postgres-3: { postgres: { complaint: Connection refused, refusedUser: null } } }
 details: |
@@ -40,9 +40,9 @@ details: |
     does patroni restart_now member=postgres-3
     if cluster_settled
     if not_leading member=postgres-3
-    if others_streaming member=postgres-3: wait("postgres-2 is 1023 GiB behind the leader (at most 1MiB)")
+    if others_streaming member=postgres-3: wait("postgres-2 is 1023 GiB behind the leader (limit: 1MiB)")
     if nothing_under_way node=node-3 service=postgres-3
-    until restarted member=postgres-3 since=9:00: failing("postgres-3 is running but does not stream: Connection refused", patience: 120.0 seconds)
+    until restarted member=postgres-3 since=9:00: failing("postgres-3 is running but not streaming: Connection refused", patience: 120.0 seconds)
 ---
 # It may replay its log first.
 later: { postgres-3: { state: starting } }

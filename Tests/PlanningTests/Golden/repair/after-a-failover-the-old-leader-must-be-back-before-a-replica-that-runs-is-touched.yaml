@@ -4,9 +4,9 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 seen: { postgres-3: exited, postgres-2: { replicationState: null } }
 only: [recreate, switchover]
 plan: |
-  [] -> #1 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; its container is exited
-  [1] -> #2 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it is running but does not stream
-  [] -> #3 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [] -> #1 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; its container has exited
+  [1] -> #2 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it is running but not streaming
+  [] -> #3 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [3] -> #4 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
 ---
 # One that stays away lets it be mended, once it had a minute to find the new leader.
@@ -29,6 +29,6 @@ details: |
     if container_is container_id=id-postgres-2 node=node-2 service=postgres-2
     if not_leading member=postgres-2
     if cluster_settled
-    if broken_or_others_streaming member=postgres-2: wait("postgres-3 does not answer: connection refused")
+    if broken_or_others_streaming member=postgres-2: wait("postgres-3 is not responding: connection refused")
     if nothing_under_way node=node-2 service=postgres-2
     until streaming member=postgres-2: holds

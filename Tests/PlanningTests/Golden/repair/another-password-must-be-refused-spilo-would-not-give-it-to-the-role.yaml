@@ -1,3 +1,3 @@
 secrets: { replication: rotated }
 plan: |
-  blocked: postgres-1, postgres-2, postgres-3: PGPASSWORD_STANDBY is not the secret replication of the manifest; expected the password that the cluster has now. To do: If this is a mistake, put the old value back into the secret. To give the database those of the manifest: --accept passwords. Whoever logs in with the old ones is refused then.
+  blocked: [password-mismatch] postgres-1, postgres-2, postgres-3: PGPASSWORD_STANDBY differs from the manifest's secret replication; expected a secret that matches the cluster's current password. To do: If this is a mistake, restore the secret's old value. To change the database's passwords to those in the manifest's secrets, apply with --accept passwords. Logins with the old passwords will then fail.

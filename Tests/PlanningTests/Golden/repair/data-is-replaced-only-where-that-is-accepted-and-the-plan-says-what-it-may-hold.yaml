@@ -5,17 +5,17 @@ seen:
   postgres-3:
     { timeline: 3, replicationState: null, systemIdentifier: "75123", container: { startedAt: 9000 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but not streaming; its data is replaced with a fresh copy from the leader
 ---
 seen: { postgres-3: { timeline: 1 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is on timeline 1, the leader's on 3: it may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but not streaming; its data is on timeline 1 and the leader is on timeline 3, so it may hold rows that no other member has
 ---
 seen: { postgres-3: { timeline: null } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is on a timeline that is not known, the leader's on 3: it may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but not streaming; its data is on an unknown timeline and the leader is on timeline 3, so it may hold rows that no other member has
 ---
 # Postgres cannot start from it: that is no copy. The lab's wrecked replica is such a one.
 seen: { postgres-3: { state: start failed } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced with a fresh copy from the leader

@@ -5,11 +5,11 @@ seen:
   postgres-3:
     { state: start failed, timeline: null, replicationState: null, container: { startedAt: 9000 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last leader before postgres-1, so this member may hold rows that no other member has
 ---
 seen: { history: [{ timeline: 4, leader: postgres-3 }, { timeline: 5, leader: postgres-1 }] }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last leader before postgres-1, so this member may hold rows that no other member has
 ---
 # A leader that lost etcd for a moment promotes anew.
 seen:
@@ -18,7 +18,7 @@ seen:
     - { timeline: 4, leader: postgres-1 }
     - { timeline: 5, leader: postgres-1 }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last leader before postgres-1, so this member may hold rows that no other member has
 ---
 seen:
   history:
@@ -26,11 +26,11 @@ seen:
     - { timeline: 4, leader: postgres-2 }
     - { timeline: 5, leader: postgres-1 }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced with a fresh copy from the leader
 ---
 seen: { history: [{ timeline: 4, leader: postgres-2 }, { timeline: 5, leader: postgres-1 }] }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced with a fresh copy from the leader
 ---
 # A promotion after the members were asked: who leads by their word is not the last leader.
 seen:
@@ -39,54 +39,54 @@ seen:
     - { timeline: 5, leader: postgres-1 }
     - { timeline: 6, leader: postgres-2 }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last to lead before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it was the last leader before postgres-1, so this member may hold rows that no other member has
 ---
 # Of one whose leader was gone at once no history tells it.
 seen: { history: [{ timeline: 5, leader: postgres-1 }] }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 4: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not name the leader of timeline 4, so this member may hold rows that no other member has
 ---
 seen: { history: [{ timeline: 3, leader: postgres-2 }] }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 4: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not name the leader of timeline 4, so this member may hold rows that no other member has
 ---
 seen: { history: connection refused }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni did not say who led before postgres-1 (connection refused): its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni did not report which member was the leader before postgres-1 (connection refused), so this member may hold rows that no other member has
 ---
 seen: { history: null }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni was not asked who led before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's leader history was not queried, so this member may hold rows that no other member has
 ---
 # Nor of the first timeline.
 seen:
   postgres-1 postgres-2: { timeline: 2 }
   history: [{ timeline: 2, leader: postgres-1 }]
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not say who led timeline 1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; Patroni's history does not name the leader of timeline 1, so this member may hold rows that no other member has
 ---
 seen: { history: [], postgres-1: { timeline: null }, postgres-2: { timeline: null } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; the leader before postgres-1 is unknown, so this member may hold rows that no other member has
 ---
 # No server says such a thing by itself.
 seen: { postgres-1 postgres-2: { timeline: -9223372036854775808 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; the leader before postgres-1 is unknown, so this member may hold rows that no other member has
 ---
 seen: { postgres-1 postgres-2: { timeline: -1 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; the leader before postgres-1 is unknown, so this member may hold rows that no other member has
 ---
 seen: { postgres-1 postgres-2: { timeline: 0 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; it is not known who led before postgres-1: its data may hold rows that no other member has
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; the leader before postgres-1 is unknown, so this member may hold rows that no other member has
 ---
 # Nobody else ever led.
 seen: { postgres-1 postgres-2: { timeline: 1 } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced with a fresh copy from the leader
 ---
 seen: { history: null }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced with a fresh copy from the leader

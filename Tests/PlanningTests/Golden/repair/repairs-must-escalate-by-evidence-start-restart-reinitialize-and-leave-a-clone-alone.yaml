@@ -3,29 +3,29 @@ seen:
     replicationState: null
     container: { startedAt: 100 }
 plan: |
-  [] -> #1 restart:postgres-3, replicaRestart, it is running but does not stream
+  [] -> #1 restart:postgres-3, replicaRestart, it is running but not streaming
 ---
 seen: { postgres-3: { container: { startedAt: 9000 } } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but not streaming; its data is replaced with a fresh copy from the leader
 ---
 # The server was rebooted long ago: that was no try to mend this.
 seen: { postgres-3: { container: { startedAt: 5000 } } }
 plan: |
-  [] -> #1 restart:postgres-3, replicaRestart, it is running but does not stream
+  [] -> #1 restart:postgres-3, replicaRestart, it is running but not streaming
 ---
 seen: { postgres-3: { container: { startedAt: 9941 } } }
 plan: |
-  note: postgres-3: it is running but does not stream; Matriarch does not touch it
-  alarm: postgres-3 is running but does not stream
+  note: [member-left-alone] postgres-3: it is running but not streaming; this plan does not change the member
+  alarm: postgres-3 is running but not streaming
 ---
 seen: { postgres-3: { container: { startedAt: 9940 } } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but does not stream; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is running but not streaming; its data is replaced with a fresh copy from the leader
 ---
 seen: { postgres-3: { state: crashed, container: { startedAt: 100 } } }
 plan: |
-  [] -> #1 restart:postgres-3, replicaRestart, it is crashed
+  [] -> #1 restart:postgres-3, replicaRestart, it has crashed
 ---
 seen: { postgres-3: { state: start failed } }
 plan: |
@@ -42,7 +42,7 @@ plan: |
 # Without pg_control it is "stopped" through every restart: it was restarted for ever.
 seen: { postgres-3: { container: { startedAt: 9000 } } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is stopped; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it is stopped; its data is replaced with a fresh copy from the leader
 ---
 # With it, it may be on its way: a rewind takes its time.
 seen: { postgres-3: { systemIdentifier: "75123" } }
@@ -51,8 +51,8 @@ plan: |
 ---
 seen: { postgres-3: { state: start failed, systemIdentifier: null } }
 plan: |
-  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced by a copy of the leader's
+  [] -> #1 reinitialize:postgres-3, dataLoss, hazard data-loss, it failed to start; its data is replaced with a fresh copy from the leader
 ---
 seen: { postgres-3: { state: creating replica, container: { startedAt: 100 } } }
 plan: |
-  note: postgres-3: it is creating replica; Matriarch does not touch it, and does not take down other members until then
+  note: [member-left-alone] postgres-3: it is being cloned; this plan does not change the member, and takes no other member down until it is healthy

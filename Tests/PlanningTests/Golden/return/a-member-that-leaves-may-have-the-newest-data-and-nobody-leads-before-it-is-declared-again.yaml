@@ -3,14 +3,14 @@ from: bases/members-have-lost-etcd
 manifest: { postgres: { replicas: 1, members: { postgres-2: null } } }
 plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared
-  blocked: postgres-2: nobody leads, and the manifest declares fewer members; expected declared members alone: this one may have the newest data. To do: If it belongs to the cluster, leave it in the manifest until a member leads. If not, move it to another compose project.
-  alarm: nobody can write, as no member says that it leads
+  blocked: [scale-down-without-leader] postgres-2: there is no leader, and the manifest declares fewer members; expected only declared members, because this member may have the newest data. To do: If it belongs to the cluster, leave it in the manifest until there is a leader. If not, move it to another compose project.
+  alarm: writes are failing because no member reports being the leader
 ---
 seen: { etcd-1 etcd-2 etcd-3: lost }
 plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared
-  [1] -> #2 create:etcd-1@node-1, no etcd yet
-  [1] -> #3 create:etcd-2@node-2, no etcd yet
-  [1] -> #4 create:etcd-3@node-3, no etcd yet
-  blocked: postgres-2: nobody leads, and the manifest declares fewer members; expected declared members alone: this one may have the newest data. To do: If it belongs to the cluster, leave it in the manifest until a member leads. If not, move it to another compose project.
-  alarm: nobody can write, as no member says that it leads
+  [1] -> #2 create:etcd-1@node-1, etcd does not exist yet
+  [1] -> #3 create:etcd-2@node-2, etcd does not exist yet
+  [1] -> #4 create:etcd-3@node-3, etcd does not exist yet
+  blocked: [scale-down-without-leader] postgres-2: there is no leader, and the manifest declares fewer members; expected only declared members, because this member may have the newest data. To do: If it belongs to the cluster, leave it in the manifest until there is a leader. If not, move it to another compose project.
+  alarm: writes are failing because no member reports being the leader

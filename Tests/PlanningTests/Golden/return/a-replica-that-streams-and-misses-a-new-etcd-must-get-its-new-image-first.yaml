@@ -14,7 +14,7 @@ details: |
   recreate:postgres-3
     does container recreate node=node-3 role=postgres service=postgres-3
     if container_is container_id=id-postgres-3 node=node-3 service=postgres-3
-    if out_of_touch member=postgres-3: mustLast("postgres-3 may reach etcd again by itself", after: 20.0 seconds)
+    if out_of_touch member=postgres-3: mustLast("postgres-3 may reconnect to etcd by itself", after: 20.0 seconds)
     if broken_or_others_streaming member=postgres-3
     if nothing_under_way node=node-3 service=postgres-3
     until streaming member=postgres-3

@@ -2,8 +2,8 @@ from: bases/members-have-lost-etcd
 seen: { postgres-1: exited, node-3: no route to host }
 command: start
 plan: |
-  blocked: crm: node-3 could not be checked; expected every server reachable before anything starts. To do: Make it reachable, then try again. If the server is gone for good, make sure that it stays off, and remove it from the manifest.
-  alarm: postgres-1 does not run: its container is exited
+  blocked: [server-unreachable] crm: node-3 could not be checked; expected every server to be reachable before anything is started. To do: Make the server reachable, then try again. If it is permanently lost, make sure that it stays powered off, and remove it from the manifest.
+  alarm: postgres-1 is not running: its container has exited
   alarm: node-3 could not be checked: no route to host
 ---
 # What starts may be the vote that etcd lacks.

@@ -4,71 +4,71 @@ from: bases/members-have-lost-etcd
 seen: { postgres-1 postgres-3: exited }
 command: start
 plan: |
-  blocked: crm: nobody leads, and the members that run have lost etcd; expected the member with the newest data first: the others delete rows that it lacks. To do: Run matriarch recover. It shows what each member has, and you choose.
-  alarm: nobody can write, as no member says that it leads
-  alarm: postgres-1 does not run: its container is exited
-  alarm: postgres-3 does not run: its container is exited
+  blocked: [unsafe-start-order] crm: there is no leader, and the running members have lost their connection to etcd; expected the member with the newest data to start first, because the other members discard rows that the new leader lacks. To do: Run matriarch recover. It compares the members' data and lets you choose which to keep.
+  alarm: writes are failing because no member reports being the leader
+  alarm: postgres-1 is not running: its container has exited
+  alarm: postgres-3 is not running: its container has exited
 ---
 command: apply
 plan: |
-  [] -> #1 restart:postgres-2, dataLoss, hazard data-loss, nobody leads, and its data is the newest that is known; postgres-1 may have rows that it lacks; postgres-3 may have rows that it lacks
+  [] -> #1 restart:postgres-2, dataLoss, hazard data-loss, there is no leader, and this member has the newest known data; postgres-1 may have rows that this member lacks; postgres-3 may have rows that this member lacks
   [1] -> #2 start:postgres-1, it follows postgres-2
   [1] -> #3 start:postgres-3, it follows postgres-2
-  note: matriarch recover --dry-run shows what postgres-1, postgres-3 may have that postgres-2 lacks
-  note: run plan again once a member leads: it then shows what else differs
-  alarm: nobody can write, as no member says that it leads
+  note: [possible-data-loss] matriarch recover --dry-run shows whether postgres-2 lacks any data that exists on postgres-1, postgres-3
+  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  alarm: writes are failing because no member reports being the leader
 ---
 command: recover
 plan: |
-  alarm: nobody can write, as no member says that it leads
-  alarm: postgres-1 does not run: its container is exited
-  alarm: postgres-3 does not run: its container is exited
+  alarm: writes are failing because no member reports being the leader
+  alarm: postgres-1 is not running: its container has exited
+  alarm: postgres-3 is not running: its container has exited
 ---
 command: recover --keep postgres-2
 plan: |
-  [] -> #1 stop:postgres-2, outage, hazard outage, nobody may write until one leads
-  [1] -> #2 recover:postgres-2, it goes on with its own data, whatever others wrote since
+  [] -> #1 stop:postgres-2, outage, hazard outage, writes must stop until there is a single leader
+  [1] -> #2 recover:postgres-2, it continues from its own data, ignoring what other members have written since
   [2] -> #3 forget-leaders, postgres-2 becomes the leader
-  [3] -> #4 start:postgres-2, the cluster goes on with its data
-  [4] -> #5 check:postgres-2, the others follow it only if it has what it was chosen by
+  [3] -> #4 start:postgres-2, the cluster continues with this member's data
+  [4] -> #5 check:postgres-2, the other members follow it only if it still has the data that it was chosen for
   [5] -> #6 start:postgres-1, it follows postgres-2
   [5] -> #7 start:postgres-3, it follows postgres-2
-  alarm: nobody can write, as no member says that it leads
+  alarm: writes are failing because no member reports being the leader
 ---
 from: bases/members-without-etcd
 seen: { postgres-1 postgres-3: exited }
 command: start
 plan: |
-  blocked: crm: nobody leads, and the members that run have lost etcd; expected the member with the newest data first: the others delete rows that it lacks. To do: Apply the manifest: it makes etcd anew, and keeps that order.
-  note: etcd-1 on node-1 has no container; to create it: matriarch apply
-  note: etcd-2 on node-2 has no container; to create it: matriarch apply
-  note: etcd-3 on node-3 has no container; to create it: matriarch apply
-  alarm: nobody can write, as no member says that it leads
-  alarm: postgres-1 does not run: its container is exited
-  alarm: postgres-3 does not run: its container is exited
+  blocked: [unsafe-start-order] crm: there is no leader, and the running members have lost their connection to etcd; expected the member with the newest data to start first, because the other members discard rows that the new leader lacks. To do: Run matriarch apply, which recreates etcd and starts the members in that order.
+  note: [container-not-created] etcd-1 on node-1 has no container. Run matriarch apply to create it
+  note: [container-not-created] etcd-2 on node-2 has no container. Run matriarch apply to create it
+  note: [container-not-created] etcd-3 on node-3 has no container. Run matriarch apply to create it
+  alarm: writes are failing because no member reports being the leader
+  alarm: postgres-1 is not running: its container has exited
+  alarm: postgres-3 is not running: its container has exited
 ---
 command: apply
 plan: |
-  [] -> #1 create:etcd-1@node-1, no etcd yet
-  [] -> #2 create:etcd-2@node-2, no etcd yet
-  [] -> #3 create:etcd-3@node-3, no etcd yet
-  [1,2,3] -> #4 restart:postgres-2, dataLoss, hazard data-loss, nobody leads, and its data is the newest that is known; postgres-1 may have rows that it lacks; postgres-3 may have rows that it lacks
+  [] -> #1 create:etcd-1@node-1, etcd does not exist yet
+  [] -> #2 create:etcd-2@node-2, etcd does not exist yet
+  [] -> #3 create:etcd-3@node-3, etcd does not exist yet
+  [1,2,3] -> #4 restart:postgres-2, dataLoss, hazard data-loss, there is no leader, and this member has the newest known data; postgres-1 may have rows that this member lacks; postgres-3 may have rows that this member lacks
   [4] -> #5 start:postgres-1, it follows postgres-2
   [4] -> #6 start:postgres-3, it follows postgres-2
-  note: matriarch recover --dry-run shows what postgres-1, postgres-3 may have that postgres-2 lacks
-  note: run plan again once a member leads: it then shows what else differs
-  alarm: nobody can write, as no member says that it leads
+  note: [possible-data-loss] matriarch recover --dry-run shows whether postgres-2 lacks any data that exists on postgres-1, postgres-3
+  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  alarm: writes are failing because no member reports being the leader
 ---
 # That shows it also where there is no etcd to found.
 command: recover
 plan: |
-  alarm: nobody can write, as no member says that it leads
-  alarm: postgres-1 does not run: its container is exited
-  alarm: postgres-3 does not run: its container is exited
+  alarm: writes are failing because no member reports being the leader
+  alarm: postgres-1 is not running: its container has exited
+  alarm: postgres-3 is not running: its container has exited
 ---
 command: recover --keep postgres-2
 plan: |
-  blocked: etcd: it is gone, and its data too; expected one in which postgres-2 can lead. To do: Apply the manifest: it makes etcd anew. Of the members that run, the one with the newest data leads.
-  alarm: nobody can write, as no member says that it leads
-  alarm: postgres-1 does not run: its container is exited
-  alarm: postgres-3 does not run: its container is exited
+  blocked: [etcd-must-be-recreated] etcd: its containers and its data are gone; expected a working etcd cluster, so that postgres-2 can become the leader. To do: Run matriarch apply, which recreates etcd. The running member with the newest data becomes the leader.
+  alarm: writes are failing because no member reports being the leader
+  alarm: postgres-1 is not running: its container has exited
+  alarm: postgres-3 is not running: its container has exited

@@ -2,14 +2,14 @@
 from: bases/members-have-lost-etcd
 seen: { etcd-1 etcd-2 etcd-3: { container: { startedAt: 8900 } } }
 plan: |
-  blocked: crm: no member has reached etcd for 16 min, and etcd ran all the time; expected a way from the members to etcd. To do: Check the network between the members and etcd, such as a firewall. Then they go on by themselves. One that restarts before that serves no reads.
-  alarm: nobody can write, as no member says that it leads
+  blocked: [members-cannot-reach-etcd] crm: no member has reached etcd for 16 min, although etcd was running the whole time; expected network connectivity from the members to etcd. To do: Check the network and firewalls between the members and etcd. The members recover automatically once they reach etcd. A member that restarts before then cannot serve reads.
+  alarm: writes are failing because no member reports being the leader
 ---
 # One that restarted may have come back without its data.
 seen: { etcd-2: { container: { startedAt: 9100 } } }
 plan: |
-  [] -> #1 restart:postgres-2, replicaRestart, nobody leads, and its data is the newest that is known
+  [] -> #1 restart:postgres-2, replicaRestart, there is no leader, and this member has the newest known data
   [1] -> #2 restart:postgres-1, replicaRestart, it follows postgres-2
   [1] -> #3 restart:postgres-3, replicaRestart, it follows postgres-2
-  note: run plan again once a member leads: it then shows what else differs
-  alarm: nobody can write, as no member says that it leads
+  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  alarm: writes are failing because no member reports being the leader

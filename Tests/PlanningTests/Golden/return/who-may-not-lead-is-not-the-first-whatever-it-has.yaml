@@ -1,9 +1,9 @@
 from: bases/members-have-lost-etcd
 seen: { postgres-2: { tags: { nofailover: true } } }
 plan: |
-  [] -> #1 restart:postgres-1, dataLoss, hazard data-loss, nobody leads, and its data is the newest that is known; postgres-2 may have rows that it lacks
+  [] -> #1 restart:postgres-1, dataLoss, hazard data-loss, there is no leader, and this member has the newest known data; postgres-2 may have rows that this member lacks
   [1] -> #2 restart:postgres-3, replicaRestart, it follows postgres-1
   [1] -> #3 restart:postgres-2, replicaRestart, it follows postgres-1
-  note: matriarch recover --dry-run shows what postgres-2 may have that postgres-1 lacks
-  note: run plan again once a member leads: it then shows what else differs
-  alarm: nobody can write, as no member says that it leads
+  note: [possible-data-loss] matriarch recover --dry-run shows whether postgres-1 lacks any data that exists on postgres-2
+  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  alarm: writes are failing because no member reports being the leader

@@ -8,11 +8,11 @@ plan: |
   [] -> #1 write:node-1, env/app.env (differs) → as declared
   [1] -> #2 give-roles, web gets the secret web as its password
   [2] -> #3 recreate:app@node-1, environment.PASSWORD (sensitive) → (sensitive)
-  note: web: a login with another password is refused from that step on. Open sessions stay
-  note: app: nobody answers there for some seconds while it restarts, as no other server runs it
+  note: [role-password-changes] web: once the password is set, logins with any other password fail. Existing sessions stay connected
+  note: [service-briefly-unavailable] app: unavailable for a few seconds during the restart, because no other server runs the same service
 ---
 seen: { catalog: too many clients already }
 plan: |
   [] -> #1 write:node-1, env/app.env (differs) → as declared
-  note: each role and database has to wait: the leader did not tell of them (too many clients already). Apply again once it answers
-  note: app has to wait: its role in the database has yet to get its password. That needs a leader, every server, and no failsafe mode
+  note: [change-postponed] each role and database has to wait: roles and databases could not be read from the leader (too many clients already). Apply again once the leader responds
+  note: [change-postponed] app has to wait: the password of its database role has not been set yet. Setting it requires a leader, all servers to be reachable, and Patroni's failsafe mode to be inactive

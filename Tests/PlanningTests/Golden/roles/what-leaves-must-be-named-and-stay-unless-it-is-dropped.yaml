@@ -4,12 +4,12 @@ seen:
     roles: { web: { login: true, inherits: true, given: [], ties: { crm: objects } } }
     databases: { crm: { owner: postgres }, old: { owner: web, given: [] } }
 plan: |
-  [] -> #1 let-go, web: left the manifest, and stays with its password and rights. To remove it, write web: drop; old: left the manifest, and stays with its rows. To remove it, write old: drop
+  [] -> #1 let-go, web: no longer in the manifest, but kept with its password and privileges. To remove it, write web: drop; old: no longer in the manifest, but kept with its data. To remove it, write old: drop
 ---
 manifest: { postgres: { roles: { web: drop } } }
 plan: |
-  [] -> #1 let-go, old: left the manifest, and stays with its rows. To remove it, write old: drop
-  blocked: role web: it owns the database old, owns objects in crm; expected that nothing belongs to it. To do: Hand that over in each of these databases, by matriarch psql: REASSIGN OWNED BY "web" TO another role, then DROP OWNED BY "web".
+  [] -> #1 let-go, old: no longer in the manifest, but kept with its data. To remove it, write old: drop
+  blocked: [role-has-dependencies] role web: the role owns the database old, owns objects in crm; expected a role without objects or privileges. To do: In each of these databases, use matriarch psql to run REASSIGN OWNED BY "web" TO another role, then DROP OWNED BY "web".
 ---
 manifest: { postgres: { databases: { old: drop } } }
 seen: { catalog: { roles: { web: { ties: { crm: defaults, old: objects } } } } }

@@ -5,12 +5,12 @@ plan: |
   [] -> #1 create:etcd-1@node-1, etcd member etcd-1 has no container
   [] -> #2 create:etcd-2@node-2, etcd member etcd-2 has no container
   [] -> #3 create:etcd-3@node-3, etcd member etcd-3 has no container
-  [1,2,3] -> #4 create:postgres-1, its container is gone, but its data is there
-  [1,2,3] -> #5 create:postgres-2, its container is gone, but its data is there
-  [1,2,3] -> #6 create:postgres-3, its container is gone, but its data is there
+  [1,2,3] -> #4 create:postgres-1, its container is gone, but its data still exists
+  [1,2,3] -> #5 create:postgres-2, its container is gone, but its data still exists
+  [1,2,3] -> #6 create:postgres-3, its container is gone, but its data still exists
   [4,5,6] -> #7 configure, configuration.ttl (not set) → 30
   [7] -> #8 create:haproxy@node-1, no container of haproxy on node-1
   [7] -> #9 create:haproxy@node-2, no container of haproxy on node-2
   [7] -> #10 create:haproxy@node-3, no container of haproxy on node-3
-  note: Patroni's configuration can be read only once the members run. If a changed setting needs a restart, run plan and apply once more then
-  alarm: nobody can write, as no member says that it leads
+  note: [plan-again] Patroni's configuration can only be read once the members are running. If a changed setting needs a restart, run plan and apply again afterwards
+  alarm: writes are failing because no member reports being the leader

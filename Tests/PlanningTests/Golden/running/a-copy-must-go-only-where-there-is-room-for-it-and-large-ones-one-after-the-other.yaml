@@ -7,8 +7,8 @@ only: [add, blocked]
 plan: |
   [] -> #1 add:postgres-4, postgres-4 does not exist
   [1] -> #2 add:postgres-5, postgres-5 does not exist
-  blocked: postgres-4: node-1 has 3.9 GiB free where docker keeps its data; expected room for 4.8 GiB: postgres-1 has 4.8 GiB. To do: Make room on node-1, or put the member on another server, then try again.
-  blocked: postgres-5: node-2 has 3.9 GiB free where docker keeps its data; expected room for 4.8 GiB: postgres-1 has 4.8 GiB. To do: Make room on node-2, or put the member on another server, then try again.
+  blocked: [no-space-for-replica] postgres-4: node-1 has 3.9 GiB free in docker's data directory; expected 4.8 GiB free, because postgres-1 has 4.8 GiB of data. To do: Free up disk space on node-1, or put the member on another server, then try again.
+  blocked: [no-space-for-replica] postgres-5: node-2 has 3.9 GiB free in docker's data directory; expected 4.8 GiB free, because postgres-1 has 4.8 GiB of data. To do: Free up disk space on node-2, or put the member on another server, then try again.
 ---
 seen: { node-1 node-2 node-3: { freeSpace: 90000MiB } }
 only: [add, blocked]

@@ -20,9 +20,9 @@ plan: |
   [1,2,3] -> #4 limit:postgres-2@node-2, memory 1GiB → 2GiB; cpus 1.0 → 0.5
   [1,2,3] -> #5 limit:postgres-3@node-3, memory 1GiB → 2GiB; cpus 1.0 → 0.5
   [1,2,3] -> #6 limit:postgres-1@node-1, memory 1GiB → 2GiB; cpus 1.0 → 0.5
-  note: postgres-2: its Postgres keeps its shared_buffers until its container is next recreated, as for a new image
-  note: postgres-3: its Postgres keeps its shared_buffers until its container is next recreated, as for a new image
-  note: postgres-1: its Postgres keeps its shared_buffers until its container is next recreated, as for a new image
+  note: [shared-buffers-unchanged] postgres-2: shared_buffers keeps its current value until the container is next recreated, for example for a new image
+  note: [shared-buffers-unchanged] postgres-3: shared_buffers keeps its current value until the container is next recreated, for example for a new image
+  note: [shared-buffers-unchanged] postgres-1: shared_buffers keeps its current value until the container is next recreated, for example for a new image
 ---
 applied: {}
 manifest: { postgres: { resources: { cpus: 2 } } }

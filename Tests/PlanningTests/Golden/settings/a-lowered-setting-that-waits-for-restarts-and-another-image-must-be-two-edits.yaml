@@ -9,4 +9,4 @@ plan: nothing
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 only: [blocked]
 plan: |
-  blocked: configuration: max_connections 100 → 50, which waits for postgres-1 to restart, together with changes that recreate postgres-1, postgres-2, postgres-3; expected lower values alone. A standby stops if the leader has a higher value. So the leader restarts first for them, and last for everything else. To do: Apply in two steps: first the lower values, then the rest.
+  blocked: [parameter-decrease-mixed] configuration: max_connections 100 → 50, which waits for postgres-1 to restart, together with changes that recreate postgres-1, postgres-2, postgres-3; expected the decreases in a separate apply. A replica stops if the leader has a higher value, so the leader must restart first for a decrease, but last for any other change. To do: Apply in two steps: first the decreases, then the other changes.

@@ -1,6 +1,6 @@
 seen: { configuration: { postgresql: { parameters: { max_conections: 300 } } } }
 plan: |
-  note: configuration: Patroni has settings that the manifest does not, and keeps them: postgresql.parameters.max_conections = 300. To take one back, set it to null under postgres.configuration
+  note: [not-in-manifest] configuration: Patroni keeps these settings, which the manifest does not declare: postgresql.parameters.max_conections = 300. To remove a setting, set it to null under postgres.configuration
 ---
 manifest:
   postgres: { configuration: { postgresql: { parameters: { max_conections: null } } } }

@@ -12,8 +12,8 @@ plan: |
   [3] -> #6 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [4,5,6] -> #7 restart-postgres:postgres-2, replicaRestart, configuration.postgresql.parameters.max_connections 100 → 200
   [7] -> #8 restart-postgres:postgres-3, replicaRestart, configuration.postgresql.parameters.max_connections 100 → 200
-  [8] -> #9 checkpoint:postgres-1, postgres-1 hands over the lead
-  [9] -> #10 switchover:postgres-2, writePause, postgres-1 leads and has to restart; configuration.postgresql.parameters.max_connections 100 → 200
+  [8] -> #9 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [9] -> #10 switchover:postgres-2, writePause, postgres-1 is the leader and needs a restart; configuration.postgresql.parameters.max_connections 100 → 200
 ---
 manifest: { postgres: { configuration: { postgresql: { parameters: { max_connections: 50 } } } } }
 plan: |

@@ -5,4 +5,4 @@ manifest:
     configuration: { postgresql: { parameters: { max_connections: 50 } } }
 only: [blocked]
 plan: |
-  blocked: configuration: configuration.postgresql.parameters.max_connections 100 → 50 together with changes that recreate postgres-1, postgres-2, postgres-3; expected lower values alone. A standby stops if the leader has a higher value. So the leader restarts first for them, and last for everything else. To do: Apply in two steps: first the lower values, then the rest.
+  blocked: [parameter-decrease-mixed] configuration: configuration.postgresql.parameters.max_connections 100 → 50 together with changes that recreate postgres-1, postgres-2, postgres-3; expected the decreases in a separate apply. A replica stops if the leader has a higher value, so the leader must restart first for a decrease, but last for any other change. To do: Apply in two steps: first the decreases, then the other changes.

@@ -26,8 +26,8 @@ seen:
         jit: { value: "on" }
         checkpoint_timeout: { value: "300", unit: s }
 plan: |
-  note: a parameter of Postgres still differs: checkpoint_timeout: declared 15, Postgres uses 5min
-  note: a parameter of Postgres still differs: jit: declared false, Postgres uses on
-  note: a parameter of Postgres still differs: log_statement: declared dll, Postgres uses none
-  note: a parameter of Postgres still differs: max_conections: declared 300, and Postgres does not know it
-  note: a parameter of Postgres still differs: work_mem: declared 16, Postgres uses 64kB
+  note: [change-had-no-effect] a parameter of Postgres still differs: checkpoint_timeout: declared 15, but PostgreSQL uses 5min
+  note: [change-had-no-effect] a parameter of Postgres still differs: jit: declared false, but PostgreSQL uses on
+  note: [change-had-no-effect] a parameter of Postgres still differs: log_statement: declared dll, but PostgreSQL uses none
+  note: [change-had-no-effect] a parameter of Postgres still differs: max_conections: declared 300, but PostgreSQL does not recognize the parameter
+  note: [change-had-no-effect] a parameter of Postgres still differs: work_mem: declared 16, but PostgreSQL uses 64kB

@@ -8,5 +8,5 @@ seen:
       parameters:
         { max_connections: 500, work_mem: 64MB, archive_timeout: 60s, wal_level: hot_standby }
 plan: |
-  note: configuration: Patroni has settings that the manifest does not, and keeps them: postgresql.parameters.archive_timeout = "60s", postgresql.parameters.work_mem = "64MB", synchronous_mode = true. To take one back, set it to null under postgres.configuration
-  note: the replication slot cdc: the manifest does not have it, and every member keeps WAL for it. To drop it, set postgres.configuration.slots.cdc to null
+  note: [not-in-manifest] configuration: Patroni keeps these settings, which the manifest does not declare: postgresql.parameters.archive_timeout = "60s", postgresql.parameters.work_mem = "64MB", synchronous_mode = true. To remove a setting, set it to null under postgres.configuration
+  note: [not-in-manifest] the replication slot cdc: the slot is not in the manifest, but every member retains WAL for it. To drop the slot, set postgres.configuration.slots.cdc to null

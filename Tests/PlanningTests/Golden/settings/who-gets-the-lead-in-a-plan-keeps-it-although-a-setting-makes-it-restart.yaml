@@ -8,12 +8,12 @@ manifest:
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [1] -> #2 configure, configuration.postgresql.parameters.max_connections 100 → 200
-  [2] -> #3 checkpoint:postgres-1, postgres-1 hands over the lead
-  [3] -> #4 switchover:postgres-2, writePause, postgres-1 leads and is to be removed
+  [2] -> #3 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [3] -> #4 switchover:postgres-2, writePause, postgres-1 is the leader and will be removed
   [4] -> #5 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-1
   [4] -> #6 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-1
   [4] -> #7 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-1
-  [5,6,7] -> #8 remove:postgres-1, replicaRestart, left the manifest
+  [5,6,7] -> #8 remove:postgres-1, replicaRestart, no longer in the manifest
   [8] -> #9 restart-postgres:postgres-3, replicaRestart, configuration.postgresql.parameters.max_connections 100 → 200
   [9] -> #10 restart-postgres:postgres-2, writePause, configuration.postgresql.parameters.max_connections 100 → 200
-  [10] -> #11 remove-files:node-1, left the manifest
+  [10] -> #11 remove-files:node-1, no longer in the manifest

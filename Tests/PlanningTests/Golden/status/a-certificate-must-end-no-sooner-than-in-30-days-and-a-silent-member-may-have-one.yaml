@@ -6,15 +6,15 @@ seen:
   postgres-1: { postgres: { certificate: { end: "Dec 21 15:00:00 2036 GMT", isDue: false } } }
 only: [certificates]
 verify: |
-  holds: certificates are valid for 30 days: until Dec 21 15:00:00 2036 GMT
+  holds: certificates are valid for at least 30 days: until Dec 21 15:00:00 2036 GMT
 ---
 seen:
   postgres-2: { postgres: { certificate: { end: "Jan  1 15:00:00 2027 GMT", isDue: true } } }
 only: [certificates]
 verify: |
-  broken: certificates are valid for 30 days: the certificate of postgres-2 is valid until Jan  1 15:00:00 2027 GMT. To do: replace the files that ssl_cert_file and ssl_key_file of postgres-2 name, then reload it
+  broken: certificates are valid for at least 30 days: the certificate of postgres-2 expires on Jan  1 15:00:00 2027 GMT. To do: replace the files in ssl_cert_file and ssl_key_file on postgres-2, then reload PostgreSQL
 ---
 seen: { postgres-2: { postgres: "exit status 1: psql: error" } }
 only: [certificates]
 verify: |
-  unknown: certificates are valid for 30 days: postgres-2 could not be asked
+  unknown: certificates are valid for at least 30 days: postgres-2 could not be queried

@@ -5,19 +5,19 @@ applied:
   postgres: { replicas: 0, members: null }
   haproxy: null
 verify: |
-  holds: one member leads, and all name it: postgres-1, named by 1
-  holds: clients can write: nothing speaks against it
+  holds: all members agree on one leader: postgres-1, confirmed by 1 member
+  holds: clients can write: no problem found
   holds: everything matches the manifest (secrets are not compared): nothing to do
-  unknown: disks have room: no server said
-  unknown: no WAL waits for the archive: the leader's Postgres could not be asked
-  holds: etcd has room: no member is near its limit
-  holds: the servers' clocks agree: within half a minute
-  holds: the lead rests: it moves seldom
-  holds: all data is in volumes: none is in a container
-  unknown: no data is damaged: the leader's Postgres could not be asked
-  holds: no process was killed: none lately
-  unknown: clients get connections: the leader's Postgres could not be asked
-  unknown: transaction numbers are left: the leader's Postgres could not be asked
-  unknown: no old transaction is open: the leader's Postgres could not be asked
-  unknown: no slot keeps old WAL: the leader's Postgres could not be asked
-  holds: Postgres gets fixes: 17.11
+  unknown: disks have free space: no server reported its disk space
+  unknown: WAL archiving keeps up: PostgreSQL on the leader could not be queried
+  holds: etcd has free space: no member is near its quota
+  holds: the servers' clocks agree: within 30 seconds
+  holds: the leader is stable: fewer than 6 changes in 3 hours
+  holds: all data is in volumes: no data is stored inside a container
+  unknown: no data is corrupted: PostgreSQL on the leader could not be queried
+  holds: no process was killed: no recent crashes
+  unknown: connections are available: PostgreSQL on the leader could not be queried
+  unknown: enough transaction IDs are left: PostgreSQL on the leader could not be queried
+  unknown: no long-running transaction is open: PostgreSQL on the leader could not be queried
+  unknown: no replication slot retains old WAL: PostgreSQL on the leader could not be queried
+  holds: the PostgreSQL version is supported: 17.11

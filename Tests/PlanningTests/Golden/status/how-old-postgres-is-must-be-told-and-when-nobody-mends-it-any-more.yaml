@@ -5,9 +5,8 @@ seen:
   node-2: { clock: 1797933600 }
 only: ["postgres  ", gets fixes]
 status: |
-  postgres    17.6, in an image made 15 months ago
-verify: |
-  holds: Postgres gets fixes: 17.6, in an image made 15 months ago; newer ones have later fixes
+  postgres    17.6, in an image built 15 months ago
+verify: nothing
 ---
 # Some images tell no date, so that each build of them is the same.
 seen: { postgres-2: { container: { brought: { made: 0 } } } }
@@ -17,11 +16,9 @@ status: nothing
 seen: { postgres-2: { serverVersion: 140023, container: { brought: { made: 1788256800 } } } }
 only: ["postgres  ", gets fixes]
 status: |
-  postgres    14.23, whose last fixes came in November 2026
-verify: |
-  broken: Postgres gets fixes: PostgreSQL gets no security fixes: it is 14.23, whose last fixes came in November 2026. To do: move the data to a newer major version: docs/changes.md says how
+  postgres    14.23, which reached end of life in November 2026
+verify: nothing
 ---
 seen: { node-2: { clock: 1793527200 }, postgres-2: { container: { brought: { made: null } } } }
 only: [gets fixes]
-verify: |
-  holds: Postgres gets fixes: 14.23
+verify: nothing

@@ -5,64 +5,64 @@ seen:
   node-2 node-3: { freeSpace: 30000MiB }
   haproxy: { pg_write postgres-2: DOWN, pg_write postgres-3: DOWN }
 verify: |
-  holds: one member leads, and all name it: postgres-1, named by 3
-  holds: clients can write: nothing speaks against it
-  holds: every replica streams: postgres-2 0 B behind, postgres-3 0 B behind
-  holds: a successor could take over now: postgres-2, 0 B behind
-  holds: etcd survives the loss of a server: 3 of 3 votes
-  holds: HAProxy on node-1 writes to the leader: postgres-1
-  holds: HAProxy on node-2 writes to the leader: postgres-1
-  holds: HAProxy on node-3 writes to the leader: postgres-1
+  holds: all members agree on one leader: postgres-1, confirmed by 3 members
+  holds: clients can write: no problem found
+  holds: every replica is streaming: postgres-2 0 B behind, postgres-3 0 B behind
+  holds: a replica is ready for failover: postgres-2, 0 B behind
+  holds: etcd survives the loss of a server: 3 of 3 members healthy
+  holds: HAProxy on node-1 routes writes to the leader: postgres-1
+  holds: HAProxy on node-2 routes writes to the leader: postgres-1
+  holds: HAProxy on node-3 routes writes to the leader: postgres-1
   holds: everything matches the manifest (secrets are not compared): nothing to do
-  holds: disks have room: 19 GiB free on node-1
-  holds: no WAL waits for the archive: none does
-  holds: etcd has room: no member is near its limit
-  holds: the servers' clocks agree: within half a minute
-  holds: the lead rests: it moves seldom
-  holds: all data is in volumes: none is in a container
-  holds: no data is damaged: none was read
-  holds: no process was killed: none lately
-  holds: clients get connections: enough are left
-  holds: transaction numbers are left: enough for long
-  holds: no old transaction is open: none is
-  holds: no slot keeps old WAL: none does
-  holds: Postgres gets fixes: 17.11
+  holds: disks have free space: 19 GiB free on node-1
+  holds: WAL archiving keeps up: no backlog
+  holds: etcd has free space: no member is near its quota
+  holds: the servers' clocks agree: within 30 seconds
+  holds: the leader is stable: fewer than 6 changes in 3 hours
+  holds: all data is in volumes: no data is stored inside a container
+  holds: no data is corrupted: no corruption was reported
+  holds: no process was killed: no recent crashes
+  holds: connections are available: less than 90% are in use
+  holds: enough transaction IDs are left: far from wraparound
+  holds: no long-running transaction is open: none found
+  holds: no replication slot retains old WAL: none found
+  holds: the PostgreSQL version is supported: 17.11
 ---
 seen: { postgres-3: { state: running, replicationState: null } }
 only: [broken, unknown]
 verify: |
-  broken: every replica streams: postgres-3 is running but does not stream. To do: see why: matriarch logs postgres-3 --errors
-  broken: everything matches the manifest (secrets are not compared): 1 thing to do. To do: matriarch plan
+  broken: every replica is streaming: postgres-3 is running but not streaming. To do: check the log: matriarch logs postgres-3 --errors
+  broken: everything matches the manifest (secrets are not compared): 1 pending change. To do: matriarch plan
 ---
 seen:
   postgres-2: { tags: { nofailover: true } }
   postgres-3: { replicationState: streaming, tags: { nofailover: true } }
 only: [broken, unknown]
 verify: |
-  broken: a successor could take over now: if postgres-1 fails now, no replica can take over (postgres-2: its tags keep it from leading; postgres-3: its tags keep it from leading). To do: repair or add a replica: matriarch plan shows how
+  broken: a replica is ready for failover: if postgres-1 fails now, no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3: its tags prevent its promotion). To do: repair or add a replica: matriarch plan shows how
 ---
 seen: { postgres-2 postgres-3: { tags: { nofailover: null } }, etcd-3: exited }
 only: [broken, unknown]
 verify: |
-  broken: etcd survives the loss of a server: 2 of 3 votes; another loss may stop writes. To do: see why: matriarch logs etcd-3 --errors
-  broken: everything matches the manifest (secrets are not compared): 1 thing to do. To do: matriarch plan
+  broken: etcd survives the loss of a server: 2 of 3 members healthy; losing another member may stop writes. To do: check the log: matriarch logs etcd-3 --errors
+  broken: everything matches the manifest (secrets are not compared): 1 pending change. To do: matriarch plan
 ---
 seen: { haproxy@node-2: { pg_write postgres-1: DOWN } }
 only: [HAProxy on node-2]
 verify: |
-  broken: HAProxy on node-2 writes to the leader: nobody. To do: see why: matriarch logs haproxy@node-2
+  broken: HAProxy on node-2 routes writes to the leader: no member. To do: check the log: matriarch logs haproxy@node-2
 ---
 seen: { node-1: { freeSpace: 100MiB } }
 only: [disks]
 verify: |
-  broken: disks have room: node-1 has 100 MiB free where docker keeps its data; nobody can write when it is full. To do: make room on node-1, or give it a larger disk
+  broken: disks have free space: node-1 has 100 MiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
 ---
 seen: { node-3: no route to host }
 only: [broken, unknown]
 verify: |
-  unknown: every replica streams: postgres-3 does not answer: no route to host. To do: see what holds them up: matriarch logs postgres --errors
-  broken: etcd survives the loss of a server: 2 of 3 votes; another loss may stop writes
-  broken: HAProxy on node-2 writes to the leader: nobody. To do: see why: matriarch logs haproxy@node-2
-  unknown: HAProxy on node-3 writes to the leader: no route to host. To do: see why: matriarch logs haproxy@node-3
+  unknown: every replica is streaming: postgres-3 is not responding: no route to host. To do: to find the cause, run: matriarch logs postgres --errors
+  broken: etcd survives the loss of a server: 2 of 3 members healthy; losing another member may stop writes
+  broken: HAProxy on node-2 routes writes to the leader: no member. To do: check the log: matriarch logs haproxy@node-2
+  unknown: HAProxy on node-3 routes writes to the leader: no route to host. To do: check the log: matriarch logs haproxy@node-3
   unknown: everything matches the manifest (secrets are not compared): node-3 could not be checked
-  broken: disks have room: node-1 has 100 MiB free where docker keeps its data; nobody can write when it is full. To do: make room on node-1, or give it a larger disk
+  broken: disks have free space: node-1 has 100 MiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk

@@ -8,7 +8,7 @@ seen:
 only: [recreate, switchover]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, environment.TZ (not set) → UTC
-  [] -> #2 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated; the synchronous standby takes over: postgres-2 or postgres-3
+  [] -> #2 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated; the synchronous standby is promoted: postgres-2 or postgres-3
   [2] -> #3 recreate:postgres-1, replicaRestart, environment.TZ (not set) → UTC
 ---
 later:
@@ -21,4 +21,4 @@ details: |
     if switchover_possible alternatives=["postgres-3"] from=postgres-1 to=postgres-2
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
-    until leads member=postgres-2: wait("postgres-1 says that it leads")
+    until leads member=postgres-2: wait("postgres-1 reports being the leader")

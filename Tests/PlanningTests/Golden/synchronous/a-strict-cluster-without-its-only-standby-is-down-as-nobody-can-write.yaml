@@ -5,24 +5,24 @@ concerns: |
 ---
 seen: { postgres-2: exited }
 plan: |
-  [] -> #1 start:postgres-2, its container is exited
-  alarm: nobody can write, as synchronous_mode_strict waits for a replica and none streams from postgres-1
+  [] -> #1 start:postgres-2, its container has exited
+  alarm: writes are failing because synchronous_mode_strict requires a standby, and no replica is streaming from postgres-1
 concerns: |
   exit 1
-  critical cluster crm: nobody can write, as synchronous_mode_strict waits for a replica and none streams from postgres-1. To do: see what brings a replica back: matriarch plan. To write before that, set postgres.synchronous: { mode: on } and apply; new rows are then on one server only
-  critical replica postgres-2: postgres-2 does not run: its container is exited. To do: see why: matriarch logs postgres-2 --errors
-  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
+  critical cluster crm: writes are failing because synchronous_mode_strict requires a standby, and no replica is streaming from postgres-1. To do: to see how to repair a replica, run matriarch plan. To allow writes until then, set postgres.synchronous: { mode: on } and apply; new rows will then exist on only one server
+  critical replica postgres-2: postgres-2 is not running: its container has exited. To do: check the log: matriarch logs postgres-2 --errors
+  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
 ---
 only: [confirms]
 verify: |
-  broken: a replica confirms commits: nobody can write, as synchronous_mode_strict waits for a replica and none streams from postgres-1. To do: see what brings a replica back: matriarch plan. To write before that, set postgres.synchronous: { mode: on } and apply; new rows are then on one server only
+  broken: a replica confirms commits: writes are failing because synchronous_mode_strict requires a standby, and no replica is streaming from postgres-1. To do: to see how to repair a replica, run matriarch plan. To allow writes until then, set postgres.synchronous: { mode: on } and apply; new rows will then exist on only one server
 ---
 # The leader's own list has one that did not answer us.
 seen: { postgres-1: { replication: { postgres-2: { state: streaming, syncState: sync } } } }
 concerns: |
   exit 1
-  critical replica postgres-2: postgres-2 does not run: its container is exited. To do: see why: matriarch logs postgres-2 --errors
-  critical successor postgres-1: if postgres-1 fails now, no replica can take over (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
+  critical replica postgres-2: postgres-2 is not running: its container has exited. To do: check the log: matriarch logs postgres-2 --errors
+  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
 ---
 # To turn the mode on before the standby is back would stop them, too.
 from: bases/a-strict-pair
@@ -30,5 +30,5 @@ seen:
   configuration: { synchronous_mode: null, synchronous_mode_strict: null }
   postgres-2: exited
 plan: |
-  [] -> #1 start:postgres-2, its container is exited
+  [] -> #1 start:postgres-2, its container has exited
   [1] -> #2 configure, configuration.synchronous_mode (not set) → true; configuration.synchronous_mode_strict (not set) → true

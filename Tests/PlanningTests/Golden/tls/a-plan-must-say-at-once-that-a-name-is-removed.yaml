@@ -9,10 +9,10 @@ plan: |
 # An address may be a server's that is in use until the plan ends, so it leaves with the next certificate.
 manifest: { tls: { names: [db.shop.example] } }
 plan: |
-  note: the certificates are still valid for 192.0.2.9, which the manifest does not have. The next certificates that apply issues will not be. If clients connect by such a name or address, add it to tls.names
+  note: [certificate-name-undeclared] the certificates are still valid for 192.0.2.9, which the manifest does not list. The next certificates that apply issues will omit these names. If clients use one of them to connect, add it to tls.names
 ---
 seen: { node-1 node-2 node-3: { clock: 5190400 } }
 plan: |
-  [] -> #1 issue-certificates:node-2, the certificate of node-2 ends at 1970-04-01T01:46:40Z; the certificate of node-2 will no longer be valid for 192.0.2.9
-  [1] -> #2 issue-certificates:node-3, the certificate of node-3 ends at 1970-04-01T01:46:40Z; the certificate of node-3 will no longer be valid for 192.0.2.9
-  [2] -> #3 issue-certificates:node-1, the certificate of node-1 ends at 1970-04-01T01:46:40Z; the certificate of node-1 will no longer be valid for 192.0.2.9
+  [] -> #1 issue-certificates:node-2, the certificate of node-2 expires at 1970-04-01T01:46:40Z; the certificate of node-2 will no longer be valid for 192.0.2.9
+  [1] -> #2 issue-certificates:node-3, the certificate of node-3 expires at 1970-04-01T01:46:40Z; the certificate of node-3 will no longer be valid for 192.0.2.9
+  [2] -> #3 issue-certificates:node-1, the certificate of node-1 expires at 1970-04-01T01:46:40Z; the certificate of node-1 will no longer be valid for 192.0.2.9

@@ -13,9 +13,9 @@ plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared; env/etcd-1.first-start.env (differs) → as declared; env/postgres-1.env (differs) → as declared
   [] -> #2 write:node-2, compose.yaml (differs) → as declared; env/etcd-2.first-start.env (differs) → as declared; env/postgres-2.env (differs) → as declared
   [] -> #3 write:node-3, compose.yaml (differs) → as declared; env/etcd-3.first-start.env (differs) → as declared; env/postgres-3.env (differs) → as declared
-  [1,2,3] -> #4 issue-certificates:node-2, node-2 has none yet
-  [1,2,3] -> #5 issue-certificates:node-3, node-3 has none yet
-  [1,2,3] -> #6 issue-certificates:node-1, node-1 has none yet
+  [1,2,3] -> #4 issue-certificates:node-2, node-2 has no certificates yet
+  [1,2,3] -> #5 issue-certificates:node-3, node-3 has no certificates yet
+  [1,2,3] -> #6 issue-certificates:node-1, node-1 has no certificates yet
   [4,5,6] -> #7 recreate:etcd-1@node-1, environment.ETCDCTL_CACERT (not set) → /etc/trust/authority.crt; environment.ETCDCTL_CERT (not set) → /etc/tls/client.pem; environment.ETCDCTL_KEY (not set) → /etc/tls/client.pem; environment.ETCD_CERT_FILE (not set) → /etc/tls/server.pem; environment.ETCD_CLIENT_CERT_AUTH (not set) → true; environment.ETCD_CLIENT_CERT_FILE (not set) → /etc/tls/client.pem; environment.ETCD_CLIENT_KEY_FILE (not set) → /etc/tls/client.pem; environment.ETCD_KEY_FILE (not set) → /etc/tls/server.pem; environment.ETCD_LISTEN_CLIENT_URLS (another value) → http://0.0.0.0:2379,https://0.0.0.0:2379; environment.ETCD_LISTEN_PEER_URLS (another value) → https://0.0.0.0:2380; environment.ETCD_PEER_CERT_FILE (not set) → /etc/tls/server.pem; environment.ETCD_PEER_CLIENT_CERT_AUTH (not set) → true; environment.ETCD_PEER_CLIENT_CERT_FILE (not set) → /etc/tls/client.pem; environment.ETCD_PEER_CLIENT_KEY_FILE (not set) → /etc/tls/client.pem; environment.ETCD_PEER_KEY_FILE (not set) → /etc/tls/server.pem; environment.ETCD_PEER_TRUSTED_CA_FILE (not set) → /etc/trust/signers.crt; environment.ETCD_TRUSTED_CA_FILE (not set) → /etc/trust/signers.crt; volumes (none) → /opt/crm/tls:/etc/tls:ro, /opt/crm/trust:/etc/trust:ro; labels.matriarch.tls (not set) → authority to come
   [7] -> #8 list-etcd:etcd-1, peer address http://10.0.0.11:2380 → https://10.0.0.11:2380
   [8] -> #9 recreate:etcd-2@node-2, environment.ETCDCTL_CACERT (not set) → /etc/trust/authority.crt; environment.ETCDCTL_CERT (not set) → /etc/tls/client.pem; environment.ETCDCTL_KEY (not set) → /etc/tls/client.pem; environment.ETCD_CERT_FILE (not set) → /etc/tls/server.pem; environment.ETCD_CLIENT_CERT_AUTH (not set) → true; environment.ETCD_CLIENT_CERT_FILE (not set) → /etc/tls/client.pem; environment.ETCD_CLIENT_KEY_FILE (not set) → /etc/tls/client.pem; environment.ETCD_KEY_FILE (not set) → /etc/tls/server.pem; environment.ETCD_LISTEN_CLIENT_URLS (another value) → http://0.0.0.0:2379,https://0.0.0.0:2379; environment.ETCD_LISTEN_PEER_URLS (another value) → https://0.0.0.0:2380; environment.ETCD_PEER_CERT_FILE (not set) → /etc/tls/server.pem; environment.ETCD_PEER_CLIENT_CERT_AUTH (not set) → true; environment.ETCD_PEER_CLIENT_CERT_FILE (not set) → /etc/tls/client.pem; environment.ETCD_PEER_CLIENT_KEY_FILE (not set) → /etc/tls/client.pem; environment.ETCD_PEER_KEY_FILE (not set) → /etc/tls/server.pem; environment.ETCD_PEER_TRUSTED_CA_FILE (not set) → /etc/trust/signers.crt; environment.ETCD_TRUSTED_CA_FILE (not set) → /etc/trust/signers.crt; volumes (none) → /opt/crm/tls:/etc/tls:ro, /opt/crm/trust:/etc/trust:ro; labels.matriarch.tls (not set) → authority to come
@@ -34,15 +34,15 @@ plan: |
   [21] -> #22 reload:haproxy@node-1:3, members have moved; postgres-1 is still without TLS
   [21] -> #23 reload:haproxy@node-2:3, members have moved; postgres-1 is still without TLS
   [21] -> #24 reload:haproxy@node-3:3, members have moved; postgres-1 is still without TLS
-  [22,23,24] -> #25 checkpoint:postgres-1, postgres-1 hands over the lead
-  [25] -> #26 switchover:postgres-2, writePause, postgres-1 leads and has to be recreated
+  [22,23,24] -> #25 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [25] -> #26 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [26] -> #27 recreate:postgres-1, replicaRestart, environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.0.0.11:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.11:8008"}} → {"ctl":{"cacert":"/etc/trust/authority.crt","certfile":"/etc/tls/client.pem","keyfile":"/etc/tls/client.pem"},"etcd3":{"cacert":"/etc/trust/authority.crt","cert":"/etc/tls/client.pem","key":"/etc/tls/client.pem","protocol":"https"},"postgresql":{"authentication":{"replication":{"sslmode":"require","sslrootcert":"/etc/trust/members.crt"},"superuser":{"sslmode":"require","sslrootcert":"/etc/trust/members.crt"}},"connect_address":"10.0.0.11:5432","parameters":{"bg_mon.listen_address":"0.0.0.0","ssl_cert_file":"/etc/tls/server.pem","ssl_key_file":"/etc/tls/server.pem"}},"restapi":{"authentication":"(sensitive)","cafile":"/etc/trust/authority.crt","certfile":"/etc/tls/server.pem","connect_address":"10.0.0.11:8008","keyfile":"/etc/tls/server.pem","verify_client":"optional"}}; volumes (none) → /opt/crm/tls:/etc/tls:ro, /opt/crm/trust:/etc/trust:ro; labels.matriarch.tls (not set) → on; healthcheck CMD env http_proxy= no_proxy=127.0.0.1 curl -fsS -o /dev/null http://127.0.0.1:8008/liveness every 15s → CMD env http_proxy= no_proxy=127.0.0.1 curl -fsS -o /dev/null --cacert /etc/trust/authority.crt https://127.0.0.1:8008/liveness every 15s
   [27] -> #28 reload:haproxy@node-1:4, members have moved
   [27] -> #29 reload:haproxy@node-2:4, members have moved
   [27] -> #30 reload:haproxy@node-3:4, members have moved
-  [28,29,30] -> #31 check-members:node-2, every member has its certificate by then
-  [28,29,30] -> #32 check-members:node-3, every member has its certificate by then
-  [28,29,30] -> #33 check-members:node-1, every member has its certificate by then
-  [31,32,33] -> #34 close-etcd:etcd-1, every Patroni has its certificate by then
-  [34] -> #35 close-etcd:etcd-2, every Patroni has its certificate by then
-  [35] -> #36 close-etcd:etcd-3, every Patroni has its certificate by then
+  [28,29,30] -> #31 check-members:node-2, every member will have its certificate by this step
+  [28,29,30] -> #32 check-members:node-3, every member will have its certificate by this step
+  [28,29,30] -> #33 check-members:node-1, every member will have its certificate by this step
+  [31,32,33] -> #34 close-etcd:etcd-1, every Patroni instance has its certificate by this step
+  [34] -> #35 close-etcd:etcd-2, every Patroni instance has its certificate by this step
+  [35] -> #36 close-etcd:etcd-3, every Patroni instance has its certificate by this step

@@ -2,5 +2,5 @@
 manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 seen: { etcd-1 etcd-2 etcd-3: exited }
 plan: |
-  blocked: etcd: it does not answer; expected an etcd that works before it gets TLS. To do: First apply the manifest without tls.
+  blocked: [tls-needs-etcd] etcd: etcd is not responding; expected a working etcd cluster before TLS is enabled. To do: Apply the manifest without tls first.
 only: [without tls]

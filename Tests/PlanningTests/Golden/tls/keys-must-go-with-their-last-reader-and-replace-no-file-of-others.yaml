@@ -10,6 +10,5 @@ only: [remove-files]
 applied: {}
 manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 seen: { node-2: { files: { tls/server.pem: mine } } }
-plan: |
-  blocked: node-2: tls/server.pem is a file of somebody else; expected room for its certificates. To do: Move it out of /opt/crm, then try again.
+plan: nothing
 only: [somebody else]

@@ -9,4 +9,4 @@ only: [etcd, check-members, "recreate:"]
 from: bases/with-tls
 seen: { node-2: { certificates: { own: { tls/server.pem: { signer: "0123456789abcdef" } } } } }
 plan: |
-  [] -> #1 issue-certificates:node-2, the certificate of node-2 is of the former authority
+  [] -> #1 issue-certificates:node-2, the certificate of node-2 was signed by the previous CA

@@ -1,7 +1,7 @@
 from: bases/with-tls
 manifest: { tls: { clients: require } }
 plan: |
-  note: tls.clients: require has no effect yet, as a client may rely on the old way. To refuse connections without TLS from now on: --accept close-ports
+  note: [plaintext-still-accepted] tls.clients: require has no effect yet, because existing clients may still connect without TLS. To refuse connections without TLS, apply with --accept close-ports
 ---
 command: apply --accept close-ports
 plan: |

@@ -1,5 +1,5 @@
 from: bases/with-tls
 manifest: { tls: null, secrets: { authority: null } }
 plan: |
-  blocked: etcd-1 on node-1: it has certificates, and the manifest has no tls; expected tls in the manifest. To do: Write it again. Matriarch does not take TLS from a cluster.
+  blocked: [tls-removed] etcd-1 on node-1: this container uses TLS, but the manifest has no tls block; expected a tls block in the manifest. To do: Add the tls block again. Matriarch cannot disable TLS once a cluster uses it.
 only: [has no tls, recreate]

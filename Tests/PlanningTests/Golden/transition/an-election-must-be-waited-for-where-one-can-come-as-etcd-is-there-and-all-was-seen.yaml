@@ -1,6 +1,6 @@
 seen: { postgres-1: { state: stopped, role: replica } }
 transition: |
-  no member says that it leads, for up to 35s
+  no member reports being the leader, for up to 35s
 ---
 seen: { postgres-1 postgres-2 postgres-3: { dcsLastSeen: 9000 } }
 transition: nothing

@@ -5,5 +5,5 @@ seen:
   postgres-3: timed out
 plan: |
   [] -> #1 write:node-3, compose.yaml (differs) → as declared
-  note: postgres-3 has to wait: Patroni does not answer, but the leader streams to it. Its change of environment.LOG_LEVEL waits for that
-  alarm: postgres-3 streams, but its Patroni does not answer: timed out
+  note: [change-postponed] postgres-3 has to wait: its Patroni is not responding, but it is streaming from the leader. The change to its environment.LOG_LEVEL is postponed until the member is healthy
+  alarm: postgres-3 is streaming, but its Patroni is not responding: timed out

@@ -6,6 +6,6 @@ plan: |
   alarm: node-3 could not be checked: permission denied
 concerns: |
   exit 1
-  warning unseen node-1: node-1 could not be checked: permission denied. To do: make node-1 reachable; most changes wait for that
-  warning unseen node-2: node-2 could not be checked: permission denied. To do: make node-2 reachable; most changes wait for that
-  warning unseen node-3: node-3 could not be checked: permission denied. To do: make node-3 reachable; most changes wait for that
+  warning unseen node-1: node-1 could not be checked: permission denied. To do: make node-1 reachable; most changes are blocked until then
+  warning unseen node-2: node-2 could not be checked: permission denied. To do: make node-2 reachable; most changes are blocked until then
+  warning unseen node-3: node-3 could not be checked: permission denied. To do: make node-3 reachable; most changes are blocked until then

@@ -5,4 +5,4 @@ seen:
   postgres-3: { role: syncStandby }
 only: [switchover]
 plan: |
-  [] -> #1 switchover:postgres-3, writePause, postgres-1 leads and has to be recreated
+  [] -> #1 switchover:postgres-3, writePause, postgres-1 is the leader and must be recreated

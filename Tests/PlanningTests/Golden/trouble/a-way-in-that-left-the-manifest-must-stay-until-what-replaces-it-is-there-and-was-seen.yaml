@@ -5,11 +5,11 @@ plan: |
   [] -> #2 write:node-2, compose.yaml (differs) → as declared; haproxy/haproxy.cfg (not there) → written
   [] -> #3 pull:node-2:haproxy:3.0, haproxy:3.0 is not on node-2
   [1,2,3] -> #4 create:haproxy@node-2, no container of haproxy on node-2
-  [4] -> #5 remove:haproxy@node-1, writePause, left the manifest; clients that connect through it need another address
-  [5] -> #6 remove-files:node-1, left the manifest
+  [4] -> #5 remove:haproxy@node-1, writePause, no longer in the manifest; clients that connect through it need another address
+  [5] -> #6 remove-files:node-1, no longer in the manifest
 ---
 seen: { node-2: connection refused }
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
-  note: haproxy on node-1 left the manifest; it stays, as node-2 could not be checked
+  note: [removal-deferred] haproxy on node-1 is no longer in the manifest, but is not removed yet because node-2 could not be checked
   alarm: node-2 could not be checked: connection refused

@@ -6,4 +6,4 @@ plan: |
 applied: {}
 seen: { haproxy@node-2: { BACKEND: null } }
 plan: |
-  [] -> #1 reload:haproxy@node-2, HAProxy on node-2 has not loaded its file
+  [] -> #1 reload:haproxy@node-2, HAProxy on node-2 has not loaded its current configuration

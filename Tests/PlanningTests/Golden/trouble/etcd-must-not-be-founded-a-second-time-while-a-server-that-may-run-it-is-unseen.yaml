@@ -5,7 +5,7 @@ seen:
 plan: |
   [] -> #1 create:haproxy@node-2, no container of haproxy on node-2
   [1] -> #2 create:haproxy@node-3, no container of haproxy on node-3
-  blocked: etcd-2: etcd does not answer, and node-1 could not be checked; expected every node reachable before a new etcd is created, or an etcd that answers. To do: Make the node reachable or take it out of the manifest, then try again.
-  blocked: etcd-3: etcd does not answer, and node-1 could not be checked; expected every node reachable before a new etcd is created, or an etcd that answers. To do: Make the node reachable or take it out of the manifest, then try again.
-  blocked: postgres-2, postgres-3: nobody leads, and node-1 could not be checked; expected a leader to clone from, or every node reachable. To do: Make the node reachable or take it out of the manifest, then try again.
+  blocked: [server-unreachable] etcd-2: etcd does not answer, and node-1 could not be checked; expected etcd to answer, or every node to be reachable before a new etcd cluster is created. To do: Make the server reachable or remove it from the manifest, then try again.
+  blocked: [server-unreachable] etcd-3: etcd does not answer, and node-1 could not be checked; expected etcd to answer, or every node to be reachable before a new etcd cluster is created. To do: Make the server reachable or remove it from the manifest, then try again.
+  blocked: [server-unreachable] postgres-2, postgres-3: there is no leader, and node-1 could not be checked; expected a leader to clone from, or every server reachable. To do: Make the server reachable or remove it from the manifest, then try again.
   alarm: node-1 could not be checked: connection refused

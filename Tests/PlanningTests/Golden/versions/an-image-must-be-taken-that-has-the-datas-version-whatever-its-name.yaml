@@ -11,18 +11,18 @@ plan: |
 seen: { postgres-1 postgres-2 postgres-3 postgres-4: { serverVersion: 120004 } }
 only: [blocked]
 plan: |
-  blocked: postgres-1: PostgreSQL 12 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
-  blocked: postgres-2: PostgreSQL 12 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
-  blocked: postgres-3: PostgreSQL 12 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
-  blocked: postgres-4: PostgreSQL 12 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
+  blocked: [major-version-mismatch] postgres-1: it runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
+  blocked: [major-version-mismatch] postgres-2: it runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
+  blocked: [major-version-mismatch] postgres-3: it runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
+  blocked: [major-version-mismatch] postgres-4: it runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-12 to spilo-16.
 ---
 seen: { postgres-1 postgres-2 postgres-3 postgres-4: { serverVersion: 180004 } }
 only: [blocked]
 plan: |
-  blocked: postgres-1: PostgreSQL 18 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
-  blocked: postgres-2: PostgreSQL 18 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
-  blocked: postgres-3: PostgreSQL 18 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
-  blocked: postgres-4: PostgreSQL 18 runs; expected an image that has it; ghcr.io/zalando/spilo-17:4.0-p3 has 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
+  blocked: [major-version-mismatch] postgres-1: it runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
+  blocked: [major-version-mismatch] postgres-2: it runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
+  blocked: [major-version-mismatch] postgres-3: it runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
+  blocked: [major-version-mismatch] postgres-4: it runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: A new image cannot upgrade the data to another major version. Use an image from spilo-18 to spilo-22.
 ---
 # Nothing tells what it has.
 manifest: { postgres: { image: "registry/postgres-ha:1" } }
@@ -35,7 +35,7 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-18:4.1-p2" } }
 seen: { postgres-1 postgres-2 postgres-3 postgres-4: { serverVersion: 170004 } }
 only: [blocked, stays at]
 plan: |
-  note: PostgreSQL stays at version 17: a new image does not upgrade the data to another major version
+  note: [major-version-unchanged] PostgreSQL stays at version 17: a new image does not upgrade the data to another major version
 ---
 # It has run another version than its name's all along.
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }
