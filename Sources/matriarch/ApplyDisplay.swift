@@ -106,7 +106,8 @@ final class ApplyDisplay: OperationUser {
 
     private func show(_ look: Look, _ style: Style, accepted: Set<Hazard> = []) {
         let plan = ShownOnce.inThisCommand.withNewNotes(look.plan)
-        Console.show(typed(look.text(of: plan, style, for: goal, accepted: accepted)), on: stream)
+        Console.show(
+            plan: typed(look.text(of: plan, style, for: goal, accepted: accepted)), on: stream)
     }
 
     private func say(_ sentence: String) {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Core
+import Synchronization
 
 /// How the program ends. Wrong usage ends with 64, which the argument parser sees to.
 enum Ending: Int32 {
@@ -42,8 +43,11 @@ extension Failure {
 
     init(_ refusal: Refusal, about cluster: ClusterName) {
         let isStopped = if case .stopped = refusal { true } else { false }
+        let reminder = Console.planOnTerminal.withLock {
+            refusal.reminder(about: cluster, after: $0)
+        }
         self.init(
-            refusal.lines(about: cluster),
+            reminder.map { [$0] } ?? refusal.lines(about: cluster),
             ending: isStopped ? .stopped : refusal.isForAPerson ? .refused : .error)
         if case .stopped(let report) = refusal { isFailedStep = report.outcome != .interrupted }
     }

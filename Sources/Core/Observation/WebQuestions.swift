@@ -37,8 +37,8 @@ struct WebQuestions {
             if isFresh, container.state != .running {
                 let code = container.exitCode.map { " (\($0))" } ?? ""
                 self = .silent(
-                    "the container of \(container.service) on \(node) is "
-                        + "\(container.state.rawValue)\(code)")
+                    "the container of \(container.service) on \(node) "
+                        + "\(container.state.predicate)\(code)")
             } else if let place {
                 self = .ask(place)
             } else {

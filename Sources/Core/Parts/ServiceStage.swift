@@ -148,7 +148,7 @@ struct ServiceStage: Stage {
     ) -> StepID {
         draft.add(
             "start:\(address.service)@\(address.node)", .container(.start, address, role),
-            because: [.broken("its container is \(container.state.rawValue)")], after: after,
+            because: [.broken("its container \(container.state.predicate)")], after: after,
             done: done)
     }
 

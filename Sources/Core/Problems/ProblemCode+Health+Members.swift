@@ -123,6 +123,8 @@ extension ProblemCode {
         cause: """
             The data directory is in the container's own file system. Recreating or removing the \
             container, as `docker compose up` or `down` does, would delete the data.
+
+            `status` reports this as critical.
             """,
         remedy: """
             Move the data into a volume mounted at `/home/postgres/pgdata`, one member at a time \
@@ -137,6 +139,8 @@ extension ProblemCode {
             in which the plan removes a member that Matriarch created, is not reported. This \
             concern means that the member was created in another way, that no other server knows \
             it, or that the current plan does not remove it.
+
+            `status` reports this as a warning.
             """,
         remedy: """
             To keep the member, raise `postgres.replicas`. Otherwise run `matriarch plan` to see \

@@ -23,6 +23,8 @@ extension ProblemCode {
             PostgreSQL read a data page that failed its checksum. The server's disk or memory may \
             be faulty. Replicas receive WAL rather than data pages, so the other members' data is \
             usually intact.
+
+            `status` reports this as critical.
             """,
         remedy: """
             If the member is the leader, run `matriarch switchover` first. Then replace its data \
@@ -133,6 +135,8 @@ extension ProblemCode {
         cause: """
             PostgreSQL supports each major version for five years. This version no longer receives \
             security fixes.
+
+            `status` reports this as a warning.
             """,
         remedy: """
             Upgrade to a newer major version (docs/changes.md).
@@ -144,6 +148,8 @@ extension ProblemCode {
             Matriarch could not query the leader's connections, transactions and replication \
             slots, so problems with them go unreported. The message gives the reason. The query \
             needs PostgreSQL 13 or later and the role `postgres`.
+
+            `status` reports this as a warning.
             """,
         remedy: """
             Check that the leader responds to `matriarch psql cluster.yaml -- -c 'select 1'`. If \

@@ -5,6 +5,8 @@ extension ProblemCode {
         cause: """
             A member, HAProxy or a service had a container on this server, but the container no \
             longer exists.
+
+            `status` reports this as critical.
             """,
         remedy: """
             Run `matriarch apply cluster.yaml` to recreate the container. A member keeps the data \
@@ -15,6 +17,8 @@ extension ProblemCode {
         "container-unhealthy", "HAProxy or a service is stopped or unhealthy", kinds: [.part],
         cause: """
             The container has exited, is paused, keeps restarting or fails its health check.
+
+            `status` reports this as critical.
             """,
         remedy: """
             Read its log with `matriarch logs cluster.yaml SERVICE@SERVER --errors`, fix the cause \
@@ -30,6 +34,8 @@ extension ProblemCode {
         cause: """
             The cluster has a leader, but this component reports a problem, such as having no \
             server to route writes to.
+
+            `status` reports this as critical.
             """,
         remedy: """
             Check that the component's server can reach the members' ports. If necessary, restart \
@@ -49,6 +55,8 @@ extension ProblemCode {
             The container was not created by Matriarch and differs from the manifest. Its \
             configuration may use other names or expose no statistics, so Matriarch cannot tell \
             whether it works.
+
+            `status` reports this as a warning.
             """,
         remedy: """
             Apply the rest of the takeover (docs/takeover.md).
@@ -118,6 +126,8 @@ extension ProblemCode {
         "clock-skew", "The servers' clocks differ", kinds: [.clock],
         cause: """
             The clocks of two servers differ by at least 30 seconds.
+
+            `status` reports this as a warning.
             """,
         remedy: """
             Run `timedatectl set-ntp true` on both servers.
@@ -140,6 +150,8 @@ extension ProblemCode {
             Matriarch could not read the state of a component, such as an etcd member, HAProxy, \
             the backups or Patroni's configuration. The component may still be working. The \
             message gives the reason.
+
+            `status` reports this as a warning.
             """,
         remedy: """
             Run the command again. If the problem persists, read the component's log, and check \

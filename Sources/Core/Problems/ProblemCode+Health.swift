@@ -183,6 +183,8 @@ extension ProblemCode {
         cause: """
             In Patroni's maintenance mode there is no automatic failover, and Patroni does not \
             start a stopped PostgreSQL. Matriarch does not change PostgreSQL during a pause.
+
+            `status` reports this as critical.
             """,
         remedy: """
             Pause Patroni only while you work on PostgreSQL manually. When you are finished, run \

@@ -112,7 +112,7 @@ extension ProblemCode {
             start time for this member, which may be restarting right now.
             """,
         remedy: """
-            Wait until the member has started, then run the command again.
+            Wait until the member has started, then run the command again. If it does not start, restart it.
             """)
 
     static let cannotRebuildLeader = Self(

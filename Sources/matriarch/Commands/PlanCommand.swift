@@ -23,7 +23,7 @@ enum PlanFormat: String, ExpressibleByArgument, CaseIterable {
             }
         // The lines of files are shown as they are.
         let isForReading = self == .text && plans.allSatisfy(\.files.isEmpty)
-        isForReading ? Console.show(typed(text)) : Console.write(text)
+        isForReading ? Console.show(plan: typed(text)) : Console.write(text)
     }
 }
 

@@ -16,3 +16,18 @@ has: "pg_drop_replication_slot|drop .*slot"
 check: >-
   [report.count("can no longer access replication slot")
   for report in re.sub(r"(?m)^matriarch: .*", "", out).split("Plan for shop")] == [1, 1]
+---
+right: On a terminal, the reason for the exit code does not repeat the cause.
+cluster.yaml: { postgres: { image: "ghcr.io/zalando/spilo-18:4.1-p2" } }
+world:
+  applied: cluster.yaml
+  patroni: { server: 180001, members: { postgres-3: { replication_state: null } } }
+  docker:
+    activity:
+      postgres-3: |-
+        {"copies": 0}
+        2026-12-22 22:14:03.123 UTC,,,28,,6b,8,,,,0,FATAL,55000,"could not start WAL streaming: ERROR:  can no longer access replication slot ""postgres_3""",,
+run: script -qec 'stty cols 500; matriarch plan cluster.yaml' /dev/null
+has: the problems listed above need attention
+check: out.count("can no longer access replication slot") == 1
+exit: 1

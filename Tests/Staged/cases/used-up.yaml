@@ -5,7 +5,7 @@ world:
   applied: cluster.yaml
   docker: { activity: { postgres-1: '{"connections": {"open": 97, "allowed": 97}}' } }
 run: matriarch status cluster.yaml
-has: "shop is refusing connections: postgres-1 is refusing clients: 97 of 97 connections are in use"
+has: "shop is refusing connections: postgres-1 has no connections left: 97 of 97 are in use"
 exit: 1
 ---
 right: verify finds it, too.

@@ -72,7 +72,7 @@ extension Concerns {
         guard let counted = activity.connections, counted.allowed > 0 else { return }
         let share = "\(counted.open) of \(counted.allowed)"
         if counted.open >= counted.allowed {
-            full(name, "is refusing clients: \(share) connections are in use")
+            full(name, "has no connections left: \(share) are in use")
         } else if counted.open * 10 >= counted.allowed * 9 {
             full(name, "has few connections left: \(share) are in use", .warning)
         }
