@@ -61,7 +61,8 @@ struct RudeServerTests {
             #expect(text == "rude: the command wrote more than 1 MiB, and the rest was not read")
         case (.flood, _), (.crumbs, _):
             #expect(
-                text.contains("sends data without end, so the connection was closed"), "\(text)")
+                text.contains("sent an endless stream of data, so the connection was closed"),
+                "\(text)")
         case (.dribble, _), (.silence, _): #expect(text.contains("within 2 s"), "\(text)")
         case (.hangup, _): #expect(!text.contains("6 times"), "all tries have one limit: \(text)")
         }
@@ -147,9 +148,9 @@ struct RudeServerTests {
         async let refused = #expect(throws: NoAnswer.self) { try await nodes.ask(look, on: "rude") }
         try await expectAnswers(nodes)
         #expect(
-            await refused?.text == "rude (root@127.0.0.1 port \(web.silentPort)): no answer to the"
-                + " connection within 1 s. Check the address, that the server is up and that no"
-                + " firewall is in the way")
+            await refused?.text == "rude (root@127.0.0.1 port \(web.silentPort)): the connection"
+                + " timed out after 1 s. Check the address, that the server is up and that no"
+                + " firewall blocks the port")
         await nodes.shutdown()
     }
 

@@ -84,7 +84,7 @@ struct SSHCertificateTests {
                 "its host key is not known, so nothing was sent to it"))
         #expect(
             text.contains(
-                "Its certificate does not count: it is for db.example.com"))
+                "The host certificate was rejected: it is for db.example.com"))
     }
 
     @Test("behind a jump host a certificate counts, too")
@@ -120,8 +120,8 @@ struct SSHCertificateTests {
             let text = try await refusal(server, node)
             #expect(
                 text.contains(
-                    "\(certificate) was not offered, as libssh2 \(SSHConnection.libraryVersion) can use"
-                        + " certificates of ecdsa keys only; version 1.11 can use it"))
+                    "\(certificate) was not offered, because libssh2 \(SSHConnection.libraryVersion) supports"
+                        + " certificates only for ecdsa keys; version 1.11 can use it"))
         } else {
             #expect(try await ask(server, node) == "in\n")
         }
@@ -173,7 +173,7 @@ struct SSHCertificateTests {
         let text = try await refusal(server, node, environment)
         #expect(
             text.contains(
-                "the agent's key token (sk-ssh-ed25519@openssh.com) was not offered, as libssh2"
+                "the agent's key token (sk-ssh-ed25519@openssh.com) was not offered, because libssh2"
                     + " \(SSHConnection.libraryVersion) cannot use security keys"))
     }
 
@@ -192,7 +192,8 @@ struct SSHCertificateTests {
         #expect(
             text.contains(
                 "Only its RSA key is known (\(server.place.path)/known_hosts:1), and libssh2"
-                    + " \(SSHConnection.libraryVersion) cannot compare RSA keys of current servers")
+                    + " \(SSHConnection.libraryVersion) cannot verify the RSA host keys of current servers"
+            )
         )
     }
 }

@@ -84,15 +84,15 @@ struct SSHCommandTests {
     func startUpEnds() async throws {
         let (server, nodes) = try noisy("echo This account\necho is closed >&2\nexit 0\n")
         let refusal =
-            "one: the login shell ended (exit status 0) before it started the command: This account "
+            "one: the login shell exited (exit status 0) before it started the command: This account "
         func isTold(_ error: any Error) -> Bool {
             // The start-up files of this machine may write errors before ours.
             guard case NoAnswer.unreachable(let text) = error else { return false }
             return text.hasPrefix(refusal) && text.contains("is closed")
                 && text.hasSuffix(
-                    ". If authorized_keys has a command= for this key, it can run nothing else: use"
-                        + " another key. If not, give the user a login shell that runs commands, and"
-                        + " check that its start-up files (~/.bashrc, …) do not end it")
+                    ". If authorized_keys has a command= for this key, the key cannot run other commands: use"
+                        + " another key. Otherwise, give the user a login shell that runs commands, and"
+                        + " check that its startup files (~/.bashrc, …) do not exit")
         }
         await #expect {
             try await nodes.perform(
@@ -164,7 +164,7 @@ struct SSHCommandTests {
     func limitPasses() async throws {
         _ = try await ask("true")
         await #expect(
-            throws: NoAnswer.unknownOutcome("one: the command gave no answer within 1 s")
+            throws: NoAnswer.unknownOutcome("one: the command did not finish within 1 s")
         ) {
             try await ask("sleep 30", limit: .seconds(1))
         }
@@ -224,7 +224,7 @@ struct SSHCommandTests {
     func killedConnection() async throws {
         await #expect(
             throws: NoAnswer.unknownOutcome(
-                "one: the connection was lost while the command ran: the server hung up")
+                "one: the connection was lost while the command ran: the server closed it")
         ) {
             // The shell's parent is the sshd that serves this connection.
             try await ask("kill -9 $PPID; sleep 30")

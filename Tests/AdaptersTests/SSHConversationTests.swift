@@ -169,14 +169,16 @@ struct SSHConversationTests {
         let gone = Pipe()
         try gone.fileHandleForReading.close()
         await expect(
-            "writing what it printed: Broken pipe", "cat /dev/zero", nil, gone.fileHandleForWriting)
+            "writing the command's output: Broken pipe", "cat /dev/zero", nil,
+            gone.fileHandleForWriting)
         // The program itself has ended well by then.
         let full = try #require(FileHandle(forWritingAtPath: "/dev/full"))
-        await expect("writing what it printed: No space left on device", "echo a", nil, full)
+        await expect("writing the command's output: No space left on device", "echo a", nil, full)
         let folder = try #require(FileHandle(forReadingAtPath: server.place.path))
         // Where that was seen before the program had its channel, `cat` waited for ever.
         for _ in 0..<10 {
-            await expect("reading its input: Is a directory", "cat", folder, try file("output"))
+            await expect(
+                "reading the command's input: Is a directory", "cat", folder, try file("output"))
         }
         await nodes.shutdown()
     }

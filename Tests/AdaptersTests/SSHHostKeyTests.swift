@@ -79,8 +79,8 @@ struct SSHHostKeyTests {
             " (root@127.0.0.1 port \(stranger.port)): its host key is not known, so this machine did"
             + " not connect to it. Expected: a key for [127.0.0.1]:\(stranger.port) in"
             + " \(path)/.ssh/known_hosts, \(path)/.ssh/known_hosts2, /etc/ssh/ssh_known_hosts,"
-            + " /etc/ssh/ssh_known_hosts2. Before its review, a manifest reaches known servers only."
-            + " Check the address, or plan again once that key is there"
+            + " /etc/ssh/ssh_known_hosts2. For a manifest that has not been reviewed, Matriarch connects"
+            + " only to known hosts. Check the address, or add the host key and plan again"
         let changes: [(inout SSHSettings) -> Void] = [
             { $0.port = stranger.port },
             {
@@ -136,8 +136,8 @@ struct SSHHostKeyTests {
                     + " to it. Presented: ssh-ed25519 \(shown). Expected: ssh-ed25519 \(old)"
                     + " (\(file):2). Someone may be intercepting the connection, or the server was"
                     + " reinstalled. Run `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the"
-                    + " server's console. Only if it prints the presented key, trust that one where"
-                    + " Matriarch runs: `ssh-keygen -R '[127.0.0.1]:\(port)' -f \(file) && echo"
+                    + " server's console. Only if that command prints the presented key, trust the"
+                    + " key on the machine that runs Matriarch: `ssh-keygen -R '[127.0.0.1]:\(port)' -f \(file) && echo"
                     + " '[127.0.0.1]:\(port) ssh-ed25519 \(key)' >> \(file)`")
         ) { try await ask(server, server.node()) }
     }
@@ -193,8 +193,8 @@ struct SSHHostKeyTests {
         let isOld = ["1.9.", "1.10."].contains(where: SSHConnection.libraryVersion.hasPrefix)
         let remark =
             isOld
-            ? ". If it is that of the server's RSA key: libssh2 \(SSHConnection.libraryVersion)"
-                + " cannot compare RSA keys of current servers" : ""
+            ? ". If the declared fingerprint belongs to the server's RSA key: libssh2 \(SSHConnection.libraryVersion)"
+                + " cannot verify the RSA host keys of current servers" : ""
         await #expect(
             throws: NoAnswer.unreachable(
                 "one (root@127.0.0.1 port \(server.port)): its host key is not the one declared, so "
@@ -202,7 +202,7 @@ struct SSHHostKeyTests {
                     + "ecdsa-sha2-nistp256 \(second). Expected: \(expected) (the manifest's "
                     + "ssh.fingerprint). Compare with "
                     + "`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the server's console, "
-                    + "and correct the manifest only if the server is right" + remark)
+                    + "and correct the manifest only if the presented key matches" + remark)
         ) { try await ask(server, server.node { $0.fingerprint = expected }) }
     }
 

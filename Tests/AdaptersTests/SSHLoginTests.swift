@@ -42,7 +42,7 @@ struct SSHLoginTests {
     }
 
     private let unread =
-        "Name a private key that can be read in the manifest: ssh: { identity: ~/.ssh/… }, or put it "
+        "Name a readable private key in the manifest: ssh: { identity: ~/.ssh/… }, or put it "
         + "in the agent (ssh-add)"
     private let advice =
         "Put your public key in ~root/.ssh/authorized_keys on the server. Or name a private key"
@@ -72,7 +72,7 @@ struct SSHLoginTests {
         await #expect(
             throws: NoAnswer.unreachable(
                 "\(title()): the login failed: \(path)/locked cannot be read: wrong passphrase, or a "
-                    + "format that libssh2 \(SSHConnection.libraryVersion) does not know; the server "
+                    + "format that libssh2 \(SSHConnection.libraryVersion) does not support; the server "
                     + "accepts publickey. \(advice)")
         ) { try await ask(node, ["MATRIARCH_SSH_PASSPHRASE": "wrong"]) }
     }
@@ -100,7 +100,7 @@ struct SSHLoginTests {
         await #expect(
             throws: NoAnswer.unreachable(
                 "\(title()): the login failed: \(path)/id_rsa is an RSA key. libssh2 \(version) can"
-                    + " sign with it only by SHA-1, which current servers refuse; put it in the"
+                    + " sign with it only using SHA-1, which current servers refuse; put it in the"
                     + " agent (ssh-add \(path)/id_rsa) or use an ed25519 key (ssh-keygen -t"
                     + " ed25519); the server accepts publickey. \(advice)")
         ) { try await ask(node) }

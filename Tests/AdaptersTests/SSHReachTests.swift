@@ -35,8 +35,8 @@ struct SSHReachTests {
             let nodes = SSHNodes([Node(name: "one", address: "one")], as: place.user())
             await #expect(
                 throws: NoAnswer.unreachable(
-                    "one: the OpenSSH configuration cannot be used: \(place.path)/\(name): can be"
-                        + " written by other users, so it is ignored; ssh refuses it, too. Run:"
+                    "one: the OpenSSH configuration cannot be used: \(place.path)/\(name): is"
+                        + " writable by other users, so it is ignored; ssh refuses it, too. Run:"
                         + " chmod go-w \(place.path)/\(name)")
             ) { try await nodes.ask(Query(Script("true", limit: .seconds(9))), on: "one") }
             await nodes.shutdown()
@@ -50,7 +50,7 @@ struct SSHReachTests {
         await #expect(
             throws: NoAnswer.unreachable(
                 "one (root@127.0.0.1 port \(port)): cannot connect: Connection refused. Check that "
-                    + "the server is up, that sshd listens there and that no firewall is in the way"
+                    + "the server is up, that sshd listens on that port and that no firewall blocks it"
             )
         ) { try await ask([server.node { $0.port = port }]) }
     }
@@ -60,8 +60,8 @@ struct SSHReachTests {
         let listener = try TCPListener()
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(listener.port)): the port is open, but no SSH greeting "
-                    + "or key came within 1 s. Check the port, and sshd on the server (overload, "
+                "one (root@127.0.0.1 port \(listener.port)): the port is open, but no SSH banner"
+                    + " or host key arrived within 1 s. Check the port, and sshd on the server (overload, "
                     + "MaxStartups)")
         ) {
             try await ask([
@@ -90,8 +90,8 @@ struct SSHReachTests {
             guard case .unreachable(let text) = error else { throw error }
             #expect(
                 text.hasPrefix(
-                    "one (root@127.0.0.1 port \(server.port)): the port is open, but no SSH greeting "
-                        + "or key came within "))
+                    "one (root@127.0.0.1 port \(server.port)): the port is open, but no SSH"
+                        + " banner or host key arrived within "))
         }
         await nodes.shutdown()
     }
@@ -158,7 +158,7 @@ struct SSHReachTests {
                 + "IdentityFile \(server.place.path)/id_ed25519\nUser root\n")
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(port)): the jump host cannot reach it, or it closed the "
+                "one (root@127.0.0.1 port \(port)): the jump host cannot reach the server, or the server closed the "
                     + "connection before the key exchange. Check that sshd runs on that port and "
                     + "does not refuse the jump host (firewall)")
         ) { try await ask([node]) }

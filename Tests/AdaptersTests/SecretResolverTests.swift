@@ -49,7 +49,7 @@ final class SecretResolverTests {
         let resolver = SecretResolver(folder: folder, environment: [:], isUnattended: true)
         for path in ["pipe", "/dev/null"] {
             let problem =
-                "secret a: \(path) is not a regular file; the controller reads no devices or pipes, so name a regular file"
+                "secret a: \(path) is not a regular file; the controller does not read devices or pipes, so specify a regular file"
             await #expect(throws: SecretsFailure(problems: [problem])) {
                 try await resolver.resolve(["a": .file(path)])
             }
@@ -117,19 +117,19 @@ final class SecretResolverTests {
         #expect(
             text == """
                 secret a-unset: the environment variable UNSET is not set; export it before running matriarch
-                secret b-empty: the environment variable EMPTY is empty; give it the value as plain text
+                secret b-empty: the environment variable EMPTY is empty; provide the value as plain text
                 secret c-missing: there is no file secrets/none; create it as \(folder)/secrets/none
                 secret d-absolute: there is no file \(folder)/none; create it
-                secret e-directory: directory is a directory; name a file in it
-                secret f-empty: the file empty is empty; give it the value as plain text
-                secret g-newline: the file newline is empty; give it the value as plain text
-                secret h-nul: the file nul holds a NUL byte; give it the value as plain text
-                secret i-latin: the file latin is not UTF-8 text; give it the value as plain text
-                secret j-huge: the file huge is larger than 64 KiB; give it the value as plain text
-                secret k-fails: `sh -c echo hidden; exit 3` exited with 3; run it by hand to see why
-                secret l-missing: the command no-such-program was not found; install it, or write its whole path
-                secret m-silent: the output of `true` is empty; give it the value as plain text
-                secret n-killed: `sh -c echo hidden; kill -9 $$` was ended by signal 9; run it by hand to see why
+                secret e-directory: directory is a directory; specify a file instead
+                secret f-empty: the file empty is empty; provide the value as plain text
+                secret g-newline: the file newline is empty; provide the value as plain text
+                secret h-nul: the file nul contains a NUL byte; provide the value as plain text
+                secret i-latin: the file latin is not UTF-8 text; provide the value as plain text
+                secret j-huge: the file huge is larger than 64 KiB; provide the value as plain text
+                secret k-fails: `sh -c echo hidden; exit 3` exited with 3; run it manually to see why
+                secret l-missing: the command no-such-program was not found; install it, or use its full path
+                secret m-silent: the output of `true` is empty; provide the value as plain text
+                secret n-killed: `sh -c echo hidden; kill -9 $$` was terminated by signal 9; run it manually to see why
                 secret o-endless: `yes y` wrote more than 64 KiB; change it so that it prints only the value
                 """)
     }
@@ -143,8 +143,8 @@ final class SecretResolverTests {
             ], limit: .seconds(1))
         #expect(
             text == """
-                secret ask: `sleep 3600` did not end within 1 s; run it by hand: it may be waiting for an answer
-                secret close: `sh -c exec >&-; exec sleep 3600` closed its output and did not end; run it by hand to see why
+                secret ask: `sleep 3600` did not finish within 1 s; run it manually: it may be waiting for input
+                secret close: `sh -c exec >&-; exec sleep 3600` closed its output but did not exit; run it manually to see why
                 """)
     }
 
@@ -180,8 +180,8 @@ final class SecretResolverTests {
         let resolved = try await resolver().resolve(["s": .file(".env"), "t": .file("key")])
         #expect(
             resolved.warnings == [
-                "secret s: .env has a line NAME=value, and all of it counts as the secret; write the"
-                    + " value alone into that file"
+                "secret s: .env contains a NAME=value line, and the whole line is used as"
+                    + " the secret; put only the value in that file"
             ])
     }
 

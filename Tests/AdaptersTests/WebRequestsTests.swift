@@ -115,7 +115,8 @@ struct WebRequestsTests {
     func tunnelCloses() async {
         #expect(
             await failure(address("/close"), method: .post)
-                == .unknownOutcome("nothing listens there, or the connection was closed"))
+                == .unknownOutcome(
+                    "nothing is listening on that port, or the connection was closed"))
     }
 
     @Test("etcd's reading POSTs keep their connection")

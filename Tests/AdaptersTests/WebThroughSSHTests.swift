@@ -72,7 +72,10 @@ struct WebThroughSSHTests {
                 WebRequest(method: method, address: address("/", port: pages.closedPort)))
             // On a busy machine the tunnel may be closed before the request is on its way.
             if case .unreachable = seen { continue }
-            #expect(seen == .unknownOutcome("nothing listens there, or the connection was closed"))
+            #expect(
+                seen
+                    == .unknownOutcome(
+                        "nothing is listening on that port, or the connection was closed"))
         }
         await nodes.shutdown()
     }
@@ -82,7 +85,8 @@ struct WebThroughSSHTests {
     func endlessWrapping() async throws {
         #expect(
             await failure(WebRequest(method: .get, address: address("/endless-chunk")))
-                == .unknownOutcome("nothing listens there, or the connection was closed"))
+                == .unknownOutcome(
+                    "nothing is listening on that port, or the connection was closed"))
         #expect(try await web.get(address("/status/200"), limit: .seconds(60)).status == 200)
         await nodes.shutdown()
     }

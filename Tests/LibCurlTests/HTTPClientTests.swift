@@ -110,12 +110,12 @@ struct HTTPClientTests {
     @Test(
         "silence and loss after the request was sent leave its outcome unknown",
         arguments: [
-            ("/hang", "no complete answer within 2000 ms"),
-            ("/half-then-hang", "no complete answer within 2000 ms"),
-            ("/dribble", "no complete answer within 2000 ms"),
-            ("/half-then-close", "nothing listens there, or the connection was closed"),
-            ("/close", "nothing listens there, or the connection was closed"),
-            ("/garbage", "the answer is not HTTP"),
+            ("/hang", "no complete response within 2000 ms"),
+            ("/half-then-hang", "no complete response within 2000 ms"),
+            ("/dribble", "no complete response within 2000 ms"),
+            ("/half-then-close", "nothing is listening on that port, or the connection was closed"),
+            ("/close", "nothing is listening on that port, or the connection was closed"),
+            ("/garbage", "the response is not HTTP"),
         ])
     func lostAnswers(path: String, text: String) async {
         // The request has to be out by then, on a busy machine too.
@@ -129,7 +129,7 @@ struct HTTPClientTests {
     @Test("a body larger than the limit ends the transfer instead of filling the memory")
     func hugeBody() async {
         let failure = await failure(request("/huge"))
-        #expect(failure?.text == "the answer is larger than 16384 KiB")
+        #expect(failure?.text == "the response is larger than 16384 KiB")
     }
 
     @Test(
@@ -137,7 +137,7 @@ struct HTTPClientTests {
         arguments: ["/endless-header", "/endless-line", "/endless-hints", "/endless-trailer"])
     func endlessHeader(path: String) async {
         let failure = await failure(request(path))
-        #expect(failure?.text == "the answer's header is larger than 100 KiB")
+        #expect(failure?.text == "the response header is larger than 100 KiB")
     }
 
     @Test("what follows an answer is not taken for the next one")

@@ -147,8 +147,9 @@ import Testing
         #expect(expected("<html>") == "CSV with a header line")
         #expect(expected("") == "CSV with a header line")
         #expect(expected("# pxname,svname\n") == "the columns pxname, svname and status")
-        #expect(expected("# pxname,svname,status\na,b\n") == "rows as long as their header")
-        #expect(expected("# pxname,svname,status\na,\"b,UP\n") == "quotes that are closed")
+        #expect(
+            expected("# pxname,svname,status\na,b\n") == "rows with as many columns as the header")
+        #expect(expected("# pxname,svname,status\na,\"b,UP\n") == "balanced quotes")
     }
 
     @Test("a status that was cut off, such as DOWN to DO, was taken for one of HAProxy's")
@@ -164,7 +165,7 @@ import Testing
             _ = try ProxyAnswer.servers(Array(whole.utf8.dropLast(4)))
             Issue.record("it was read")
         } catch {
-            #expect(error.expected == "lines that end")
+            #expect(error.expected == "complete lines")
         }
     }
 }

@@ -263,9 +263,9 @@ import Testing
                         .utf8))
         #expect(
             throws: AnswerProblem(
-                asked: "docker's container of a service",
+                asked: "docker inspect for a service's container",
                 seen: "“a·  server evil 203.0.113.9:1”",
-                expected: "a service's name of letters, digits and . _ -")
+                expected: "a service name that consists of letters, digits and . _ -")
         ) { try DockerAnswer.container(answer, project: "crm", image: nil) }
     }
 
@@ -278,7 +278,7 @@ import Testing
                 """#.utf8)
         #expect(
             throws: AnswerProblem(
-                asked: "docker's container of s",
+                asked: "docker inspect for s",
                 seen: AnswerProblem.excerpt(of: json.canonicalText.utf8),
                 expected: "Id, State.Status, Config.Image and Image")
         ) { try DockerAnswer.container(json, project: "p", image: nil) }

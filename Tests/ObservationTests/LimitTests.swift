@@ -55,7 +55,10 @@ struct LimitTests {
     @Test("a probe's answer beyond 32 MiB is refused, and so are headers without end")
     func probe() {
         let request = ProbeRequest(project: Project(name: "crm", directory: "/opt/crm"))
-        #expect(throws: ProbeFailure.tooLarge("the probe's answer", limit: .mebibytes(32))) {
+        #expect(
+            throws: ProbeFailure.tooLarge(
+                "the output of the inspection script", limit: .mebibytes(32))
+        ) {
             try NodeProbe.parse(
                 CommandResult(
                     status: .exited(0), output: [UInt8](repeating: 0, count: (32 << 20) + 1),

@@ -301,11 +301,11 @@ private struct Diary: DeclaredPart {
                 == "GET /patroni at 127.0.0.1:8009 on hil-1: no answer within 3 s")
         #expect(
             observed.members["postgres-3"]?.reason
-                == "GET /patroni at 127.0.0.1:8010 on hil-1 answered status 502: "
+                == "GET /patroni at 127.0.0.1:8010 on hil-1 returned status 502: "
                 + "“<html>Bad Gateway</html>”")
         #expect(
             observed.views["postgres-1"]?.reason
-                == "127.0.0.1:8008 on hil-1: GET /cluster answered “<html>”, expected JSON")
+                == "127.0.0.1:8008 on hil-1: GET /cluster returned “<html>”, expected JSON")
         #expect(observed.members["postgres-1"]?.value != nil)
     }
 
@@ -517,7 +517,7 @@ private struct Diary: DeclaredPart {
         #expect(
             try await seen("start failed", Self.page("<html>")).history
                 == .unreachable(
-                    "127.0.0.1:8009 on hil-1: GET /history answered “<html>”, expected JSON"))
+                    "127.0.0.1:8009 on hil-1: GET /history returned “<html>”, expected JSON"))
     }
 
     @Test("a poll asks Patroni alone, also a member that was just placed and has no container yet")
@@ -558,13 +558,13 @@ private struct Diary: DeclaredPart {
         let observed = await observer(stopped).observe()
         #expect(
             observed.members["postgres-2"]
-                == .unreachable("the container of postgres-2 on hil-1 is exited (0)"))
+                == .unreachable("the container of postgres-2 on hil-1 has exited (0)"))
         #expect(
-            observed.etcd["etcd"] == .unreachable("the container of etcd on hil-1 is exited (0)"))
+            observed.etcd["etcd"] == .unreachable("the container of etcd on hil-1 has exited (0)"))
         #expect(!stopped.asked.contains { $0.contains(":8009") || $0.contains(":2379") })
         #expect(
             observed.configuration
-                == .unreachable("the container of postgres-1 on hil-1 is exited (0)"))
+                == .unreachable("the container of postgres-1 on hil-1 has exited (0)"))
         #expect(world.asked == [])
     }
 
@@ -590,7 +590,7 @@ private struct Diary: DeclaredPart {
             observed.nodes["node-2"]
                 == .unreachable(
                     "node-2: this user has no permission to use docker (set ssh.sudo: true, or add"
-                        + " the user to the group docker): permission denied"))
+                        + " the user to the docker group): permission denied"))
     }
 
     /// Whoever was added as a learner was never seen to answer, so no plan with one ever ended.
@@ -622,7 +622,7 @@ private struct Diary: DeclaredPart {
         let none = await observer(World(probes: all.probes, pages: pages)).observe()
         #expect(
             none.etcd["etcd"]?.reason
-                == "POST /v3/maintenance/status at 10.220.128.2:2379 on hil-1 answered status 404: "
+                == "POST /v3/maintenance/status at 10.220.128.2:2379 on hil-1 returned status 404: "
                 + "“404 page”")
     }
 }

@@ -205,23 +205,23 @@ import Testing
                 return error.description
             }
         }
-        #expect(error("") == "GET /patroni answered nothing, expected JSON")
+        #expect(error("") == "GET /patroni returned nothing, expected JSON")
         #expect(
             error("<html><body>404 Not Found</body></html>")
-                == "GET /patroni answered “<html><body>404 Not Found</body></html>”, expected JSON")
+                == "GET /patroni returned “<html><body>404 Not Found</body></html>”, expected JSON")
         #expect(
-            error("\u{1b}[2J\u{202e}x\r\n") == "GET /patroni answered “·[2J·x··”, expected JSON")
+            error("\u{1b}[2J\u{202e}x\r\n") == "GET /patroni returned “·[2J·x··”, expected JSON")
         #expect(
             error("[]")
-                == "GET /patroni answered “[]”, expected an object with the texts “state” and “role”"
+                == "GET /patroni returned “[]”, expected an object with the string fields “state” and “role”"
         )
         #expect(
             error(#"{"state": 1, "role": "replica"}"#)
-                == "GET /patroni answered “{\"state\": 1, \"role\": \"replica\"}”, "
-                + "expected an object with the texts “state” and “role”")
+                == "GET /patroni returned “{\"state\": 1, \"role\": \"replica\"}”, "
+                + "expected an object with the string fields “state” and “role”")
         #expect(
             error(String(repeating: "[", count: 100_000))
-                == "GET /patroni answered “\(String(repeating: "[", count: 80))…”, "
+                == "GET /patroni returned “\(String(repeating: "[", count: 80))…”, "
                 + "expected JSON at most 64 levels deep")
     }
 
@@ -230,7 +230,7 @@ import Testing
         #expect(
             throws: AnswerProblem(
                 asked: "GET /cluster", seen: "“{\"members\": [{\"name\": \"a\"}]}”",
-                expected: "members with the texts “name”, “role” and “state”")
+                expected: "members with the string fields “name”, “role” and “state”")
         ) { try PatroniAnswer.cluster(#"{"members": [{"name": "a"}]}"#.bytes) }
     }
 }

@@ -28,7 +28,7 @@ struct PoolerAnswerTests {
         let text = Self.process(waiting: 2, longest: 4) + Self.process()
         let answer = try PoolerAnswer(text.bytes)
         #expect(answer.version == "1.24.1")
-        #expect(answer.words == "16 clients on 8 connections, 2 wait, the first for 4 s")
+        #expect(answer.words == "16 clients on 8 connections, 2 waiting (longest wait 4 s)")
         #expect(PoolerAnswer(answer.json) == answer)
         #expect(try PoolerAnswer((Self.process(paused: "yes") + Self.process()).bytes).isPaused)
     }
@@ -39,7 +39,7 @@ struct PoolerAnswerTests {
         let answer = try PoolerAnswer(text.bytes)
         #expect(answer.refusal == "FATAL:  a|b")
         let pooler = Pooler(image: ImageReference("p"), nodes: ["db-1"])
-        #expect(pooler.trouble(answer.json, on: "db-1") == "lets nobody in: FATAL:  a|b")
+        #expect(pooler.trouble(answer.json, on: "db-1") == "refuses logins: FATAL:  a|b")
     }
 
     @Test("has who controls the password lookup, and the number of databases")

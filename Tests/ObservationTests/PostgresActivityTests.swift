@@ -129,11 +129,11 @@ private struct Container: NodeReader {
     func hangingArchive() throws {
         let hangs = try PostgresActivity(
             #"{"archiving": {"file": "01", "hangs": true}}"#.bytes + [10])
-        #expect(hangs.archiving?.reason == "the archive command does not end")
+        #expect(hangs.archiving?.reason == "the archive command is hanging")
         let stopping = try PostgresActivity("busy\nstopping 00000001000000000000000A\n".bytes)
         #expect(
-            stopping.complaint == "Postgres stops once its archive command has ended, which is at"
-                + " work on 00000001000000000000000A")
+            stopping.complaint == "PostgreSQL will stop once its archive command"
+                + " has finished with 00000001000000000000000A")
     }
 
     @Test("what the archive's program says must be found beside Postgres' own log")

@@ -223,10 +223,13 @@ import Testing
         for length in stride(from: 0, to: whole.count - 1, by: 997) {
             #expect(throws: ProbeFailure.self) { try Self.parse(Array(whole.prefix(length))) }
         }
-        #expect(Self.refusal("") == "the probe answered nothing, expected its own sections")
+        #expect(
+            Self.refusal("")
+                == "the inspection script returned nothing, which is not in the expected format")
         #expect(
             Self.refusal("", errors: "sh: 1: syntax error")
-                == "the probe answered “sh: 1: syntax error”, expected its own sections")
+                == "the inspection script returned “sh: 1: syntax error”, which is not in the expected format"
+        )
         #expect(
             Self.refusal("matriarch-probe 1\nfiles 5\nab")
                 == "the answer ended early; the answer is incomplete")
@@ -254,7 +257,7 @@ import Testing
                 == "docker stopped answering at /volumes·[2J; the answer is incomplete")
         #expect(
             Self.refusal(start + "no HTTP at all\n\nend 0\n")
-                == "docker's /volumes·[2J answered “no HTTP at all··end 0·”, expected an HTTP status line"
+                == "docker's /volumes·[2J returned “no HTTP at all··end 0·”, expected an HTTP status line"
         )
         let body = #"{"message":"\u001b[2Jlocked\u202e"}"#
         #expect(
@@ -286,7 +289,7 @@ import Testing
             + "answers\n\(answers)\nend 0\n"
         let told = Set((0..<20).map { _ in Self.refusal(output) })
         #expect(told.count == 1)
-        #expect(told.first?.hasPrefix("docker's container of a answered ") == true)
+        #expect(told.first?.hasPrefix("docker inspect for a returned ") == true)
     }
 
     @Test("no mutation of a real answer makes a reader trap")

@@ -27,12 +27,12 @@ struct QuestionTests {
         #expect(
             locks == [
                 "free": .known(.free), "failing": .unreachable("exit status 1: no flock"),
-                "strange": .unreachable("the lock answered “Welcome!·”, expected who holds it"),
+                "strange": .unreachable("the lock returned “Welcome!·”, expected who holds it"),
                 "gone": .unreachable("gone: lost"),
             ])
         let unnamed = PostgresActivity.question(in: "a\0b", on: "free")
         #expect(
             await servers.ask(unnamed)
-                == .unreachable("\"a\\0b\" holds a NUL byte, which no command can carry"))
+                == .unreachable("\"a\\0b\" contains a NUL byte, which is not allowed in a command"))
     }
 }

@@ -32,8 +32,8 @@ struct PresentManifestTests {
             #expect(outcome.status == 64)
             #expect(
                 outcome.errors == """
-                    matriarch: no manifest was named, and there is no cluster.yaml here. Name one \
-                    after the command; to write one, see matriarch init --help
+                    matriarch: no manifest was given, and the current directory has no cluster.yaml. \
+                    Name the manifest after the command. To create one, see matriarch init --help
 
                     """)
         }
@@ -92,7 +92,7 @@ struct PresentManifestTests {
         for line in ["restart", "rebuild", "run -- ls", "backup load", "rebuild cluster.yaml"] {
             let outcome = try typed(line, in: folder)
             #expect(outcome.status == 64)
-            #expect(outcome.errors.contains("Missing expected argument"), "\(line)")
+            #expect(outcome.errors.contains("missing expected argument"), "\(line)")
         }
     }
 
@@ -101,15 +101,19 @@ struct PresentManifestTests {
         arguments: [
             (
                 "apply cluster.yaml plan.json",
-                "a reviewed plan comes after --plan: matriarch apply cluster.yaml --plan plan.json"
+                "pass a saved plan with --plan: matriarch apply cluster.yaml --plan plan.json"
             ),
-            ("apply --dry-run", "to see what it would do, and do nothing: matriarch plan"),
-            ("status cluster.yaml -o json", "for programs: --format json"),
-            ("history --json", "for programs: --format json"),
+            (
+                "apply --dry-run",
+                "to preview the changes without applying them, run: matriarch plan"
+            ),
+            ("status cluster.yaml -o json", "for JSON output, use --format json"),
+            ("history --json", "for JSON output, use --format json"),
         ])
     func options(line: String, advice: String) throws {
         let outcome = try typed(line, in: try Folder())
         #expect(outcome.status == 64)
-        #expect(outcome.errors.hasSuffix("\n\(advice)\n"))
+        let usage = "Run 'matriarch \(line.prefix { $0 != " " }) --help' for usage."
+        #expect(outcome.errors.hasSuffix("\nmatriarch: \(advice)\n\(usage)\n"))
     }
 }

@@ -74,24 +74,39 @@ struct ProgramTests {
         #expect(outcome.status == 64)
     }
 
+    private var usageHint: String { "Run 'matriarch --help' for usage.\n" }
+
     @Test("a command that is misspelt must be answered with the one that was meant")
     func misspelt() throws {
         #expect(
             try Program.run("paln", "x.yaml").errors
-                == "matriarch: there is no command paln; did you mean plan?\n")
+                == "matriarch: there is no command paln; did you mean plan?\n\(usageHint)")
     }
 
     /// `top` was answered with “did you mean stop?”.
     @Test(
         "a word of another tool must get its counterpart, and never a guess that stops something",
         arguments: [
-            ("ps", "here it is matriarch status"), ("reinit", "here it is matriarch rebuild"),
-            ("top", "here it is matriarch status --detailed"), ("stpo", "see matriarch --help"),
-            ("down", "matriarch --help lists what stops a cluster, or a part of it"),
+            ("ps", "the equivalent is matriarch status"),
+            ("reinit", "the equivalent is matriarch rebuild"),
+            ("top", "the equivalent is matriarch status --detailed"),
+            (
+                "down",
+                "to stop a cluster, use matriarch stop, which deletes nothing. To remove one, see"
+                    + " docs/runbook.md"
+            ),
         ])
     func otherTools(word: String, advice: String) throws {
         #expect(
-            try Program.run(word).errors == "matriarch: there is no command \(word); \(advice)\n")
+            try Program.run(word).errors
+                == "matriarch: there is no command \(word); \(advice)\n\(usageHint)")
+    }
+
+    @Test("a misspelt stop is not guessed, and the help is named once")
+    func noGuess() throws {
+        #expect(
+            try Program.run("stpo").errors
+                == "matriarch: there is no command stpo; see matriarch --help\n")
     }
 
     @Test("without a command the few that one needs every day must be told")
@@ -107,7 +122,8 @@ struct ProgramTests {
     func optionsOfPsql() throws {
         #expect(
             try Program.run("psql", "x.yaml", "-c", "select 1").errors.hasSuffix(
-                "psql's own options come after --: matriarch psql cluster.yaml -- -c 'select 1'\n"))
+                "psql's own options come after --: matriarch psql cluster.yaml -- -c 'select 1'\n"
+                    + "Run 'matriarch psql --help' for usage.\n"))
     }
 
     @Test(
@@ -150,7 +166,7 @@ struct ProgramTests {
         #expect(
             outcome.errors
                 == "\(path):8:3: warning: 2 secrets are not used: \"spare\", \"authenticator\";"
-                + " remove it, or name it where it is needed\n")
+                + " remove unused secrets, or refer to them where they are needed\n")
     }
 
     @Test("plan: changes end with 0, and with 2 where asked for; no secret, no colour in a pipe")
@@ -183,8 +199,9 @@ struct ProgramTests {
         #expect(outcome.status == 1)
         #expect(
             outcome.errors
-                == "matriarch: \(observed): was saved by `matriarch report`, so it has no key to"
-                + " compare secrets. Save an observation with `matriarch observe -o`\n")
+                == "matriarch: \(observed) was saved by `matriarch report`, so it lacks the"
+                + " key that is needed to compare secrets. Save an observation with `matriarch observe -o`\n"
+        )
     }
 
     @Test("plan -o writes what --format json prints, for its user alone")
@@ -277,7 +294,7 @@ struct ProgramTests {
             environment: secrets)
         let apply = try Program.run("apply", path, "--yes", "--plan", plan, environment: secrets)
         #expect(apply.status == 1)
-        #expect(apply.errors.contains("it is not known whether the reviewed plan still holds"))
+        #expect(apply.errors.contains("The reviewed plan could therefore not be confirmed"))
         let seen = try folder.write("good", to: "seen.json")
         let observe = try Program.run("observe", path, "-o", seen)
         #expect(observe.status == 1)
@@ -300,14 +317,17 @@ struct ProgramTests {
         #expect(plan.status == 0)
         #expect(plan.errors == "")
         #expect(plan.output.contains("bootstrap the cluster"))
-        #expect(plan.output.contains("· planned without secrets, so apply refuses this plan\n"))
+        #expect(
+            plan.output.contains(
+                "· [planned-without-secrets] planned without secrets, so apply refuses this plan\n")
+        )
         #expect(!FileManager.default.fileExists(atPath: proof))
         let apply = try Program.run("apply", path, "--yes", "--plan", file)
         #expect(apply.status == 3)
         #expect(
             apply.errors
-                == "matriarch: \(file): refused, as it was planned without secrets. Run plan again"
-                + " without --without-secrets, review the new plan, and apply it\n")
+                == "matriarch: \(file): refused because this plan was created with --without-secrets."
+                + " Run plan again without that option, then review and apply the new plan\n")
         #expect(!FileManager.default.fileExists(atPath: proof))
     }
 
@@ -327,8 +347,8 @@ struct ProgramTests {
             #expect(outcome.status == 1)
             #expect(
                 outcome.errors
-                    == "matriarch: \(folder.url.appending(path: link).path): is a symbolic link, which"
-                    + " --without-secrets does not follow; name the manifest by its own path\n")
+                    == "matriarch: \(folder.url.appending(path: link).path) is a symbolic link, which"
+                    + " --without-secrets does not follow; give the real path of the manifest\n")
         }
     }
 
@@ -397,7 +417,8 @@ struct ProgramTests {
         #expect(outcome.status == 3)
         #expect(
             outcome.errors
-                == "matriarch: shop: refused, as the reviewed plan does not have this cluster\n")
+                == "matriarch: shop: refused because the reviewed plan does not include this cluster\n"
+        )
     }
 
     @Test("validate marks the lines of a pull request, and --strict lets no warning pass")
@@ -431,7 +452,7 @@ struct ProgramTests {
         #expect(end["event"]?.string == "exit")
         #expect(end["code"] == .int(3))
         let reasons = (end["reasons"]?.array ?? []).compactMap(\.string)
-        #expect(reasons.count == 1 && reasons[0].hasPrefix("shop: refused, as "))
+        #expect(reasons.count == 1 && reasons[0].hasPrefix("shop: refused because "))
         #expect(outcome.errors.contains("n-1 could not be checked"))
     }
 
@@ -475,7 +496,8 @@ struct ProgramTests {
         #expect(outcome.status == 64)
         #expect(
             outcome.errors
-                == "matriarch: options come after the command: matriarch plan … --no-color\n")
+                == "matriarch: options come after the command: matriarch plan … --no-color\n\(usageHint)"
+        )
     }
 
     @Test("a folder is a fleet: all its clusters, in the order of its files")

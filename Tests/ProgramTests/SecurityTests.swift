@@ -41,7 +41,7 @@ struct SecurityTests {
         try file.close()
         let outcome = try Program.run("plan", manifest, "--observed", huge)
         #expect(outcome.status == 1)
-        #expect(outcome.errors == "matriarch: \(huge): is larger than 64 MiB\n")
+        #expect(outcome.errors == "matriarch: \(huge) is larger than 64 MiB\n")
     }
 
     @Test("control characters of paths and arguments do not reach the terminal")

@@ -69,8 +69,8 @@ struct ServerTests {
             plan.errors == "matriarch: shop: not everything could be checked: n-1\n",
             sourceLocation: location)
         let line =
-            "  ! n-1 could not be checked: \(reason)\(reason.hasSuffix(".") ? "" : ".")"
-            + " Next: make n-1 reachable; most changes wait for that"
+            "  ! [server-unreachable] n-1 could not be checked: \(reason)\(reason.hasSuffix(".") ? "" : ".")"
+            + " Next: make n-1 reachable; most changes are blocked until then"
         let alarms = plan.output.split(separator: "\n").drop { $0 != "Needs attention" }
             .filter { $0.hasPrefix("  !") }
         #expect(alarms == [Substring(line)], sourceLocation: location)
@@ -85,7 +85,7 @@ struct ServerTests {
         "Put your public key in ~root/.ssh/authorized_keys on the server. Or name a private key"
         + " that the server accepts in the manifest: ssh: { identity: ~/.ssh/… }"
     private let readable =
-        "Name a private key that can be read in the manifest: ssh: { identity: ~/.ssh/… }, or put "
+        "Name a readable private key in the manifest: ssh: { identity: ~/.ssh/… }, or put "
         + "it in the agent (ssh-add)"
 
     @Test("MATRIARCH_LOG must say what was asked of which server, for its user alone")
@@ -115,7 +115,7 @@ struct ServerTests {
         try server.place.write("garbage", "this is no key\n")
         try expectUnseen(
             manifest(identity: "garbage"),
-            "\(title): the login failed: \(server.place.path)/garbage holds no private key; "
+            "\(title): the login failed: \(server.place.path)/garbage does not contain a private key; "
                 + "\(methods). \(readable)")
     }
 
@@ -157,8 +157,9 @@ struct ServerTests {
         #expect(outcome.output.contains(dockerIsDown), "\(outcome.text)")
         // On a busy machine the time may be over first.
         let reasons = [
-            "sends data without end, so the connection was closed", "wrote more than 64 MiB",
-            "gave no answer within",
+            "sent an endless stream of data, so the connection was closed",
+            "wrote more than 64 MiB",
+            "did not finish within",
         ]
         #expect(reasons.contains(where: outcome.output.contains), "\(outcome.text)")
     }
@@ -194,7 +195,7 @@ struct ServerTests {
         let plan = try Program.run("plan", path, environment: secrets)
         #expect(
             plan.errors.split(separator: "\n") == [
-                "shop: postgres-1 is starting, and nobody leads; apply would wait for that first",
+                "shop: postgres-1 is starting; apply would wait for that first",
                 "matriarch: shop: not everything could be checked: n-1",
             ])
         #expect(!plan.output.contains("apply would wait"))
@@ -222,11 +223,11 @@ struct ServerTests {
     func unasked() throws {
         let path = try manifest(port: try freePort())
         let unlock = try Program.run("unlock", path)
-        #expect(unlock.output.hasPrefix("n-1 could not be asked: n-1 (root@127.0.0.1 port "))
-        #expect(unlock.errors == "matriarch: could not be asked: n-1\n")
+        #expect(unlock.output.hasPrefix("n-1 could not be checked: n-1 (root@127.0.0.1 port "))
+        #expect(unlock.errors == "matriarch: could not check the lock on n-1\n")
         #expect(unlock.status == 1)
         let history = try Program.run("history", path)
-        #expect(history.errors == "matriarch: shop: could not be asked: n-1\n")
+        #expect(history.errors == "matriarch: shop: could not read the history on n-1\n")
         #expect(history.status == 1)
     }
 
@@ -254,7 +255,7 @@ struct ServerTests {
         let text = try Program.run("history", path)
         #expect(text.status == 0)
         #expect(text.output.contains("2026-11-24T18:21:33Z  completed, 1 step in 2.0s\n"))
-        #expect(text.output.contains("did not end (killed, or cut off), 1 step\n"))
+        #expect(text.output.contains("did not finish (killed or disconnected), 1 step\n"))
         #expect(
             text.output.hasSuffix("skipped 1 line on n-1 that could not be read\n"))
         let json = try Program.run("history", path, "--limit", "1", "--format", "json")

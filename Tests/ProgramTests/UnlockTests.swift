@@ -44,23 +44,24 @@ extension ServerTests {
         #expect(unasked.output == holder)
         #expect(
             unasked.errors
-                == "matriarch: refused: there is no terminal to ask at. Use --yes-i-checked"
+                == "matriarch: refused: there is no terminal to ask for confirmation. Use --yes-i-checked"
                 + " shop\n")
         #expect(unasked.status == 3)
         let other = try Program.run("unlock", path, "--yes-i-checked", "bakery")
         #expect(
             other.errors
-                == "matriarch: refused, as --yes-i-checked names bakery, but the cluster is shop\n")
+                == "matriarch: refused because --yes-i-checked names bakery, but the cluster is shop\n"
+        )
         #expect(other.status == 3)
         #expect(try Program.run("unlock", path).output == holder)
         let freed = try Program.run("unlock", path, "--yes-i-checked", "shop")
-        #expect(freed.output == holder + "the lock on n-1 was freed\n")
+        #expect(freed.output == holder + "the lock on n-1 was released\n")
         #expect(freed.errors == "")
         #expect(freed.status == 0)
         #expect(try Program.run("unlock", path).output == "the lock on n-1 is free\n")
         await held.release()
         let history = try Program.run("history", path).output.split(separator: "\n")
-        #expect(history.dropLast() == ["shop: 0 applies", "what people ran"])
+        #expect(history.dropLast() == ["shop: 0 applies", "commands run by users"])
         #expect(history.last?.contains("Z  unlock on n-1, by \(NSUserName())@") == true)
     }
 
@@ -99,11 +100,12 @@ extension ServerTests {
         try Data().write(to: URL(filePath: "\(directory)/end"))
         #expect(
             outcome.output == holder
-                + "the lock on n-1 was freed, but now another apply has it: it is held by bob@ci"
+                + "the lock on n-1 was released, but another apply has acquired it: it is held by bob@ci"
                 + " (process 1) since now: deploy\n")
         #expect(
             outcome.errors
-                == "matriarch: the lock on n-1 is held; look again with: matriarch unlock\n")
+                == "matriarch: the lock on n-1 is still held; to check again, run: matriarch unlock\n"
+        )
         #expect(outcome.status == 3)
         await held.release()
     }
@@ -116,9 +118,9 @@ extension ServerTests {
         let outcome = try Program.run("unlock", try manifest(), "--yes-i-checked", "shop")
         #expect(
             outcome.output == holder
-                + "the lock on n-1 was freed, but could not be checked afterwards: ended by signal"
+                + "the lock on n-1 was released, but could not be checked afterwards: terminated by signal"
                 + " KILL\n")
-        #expect(outcome.errors == "matriarch: could not be asked: n-1\n")
+        #expect(outcome.errors == "matriarch: could not check the lock on n-1\n")
         #expect(outcome.status == 1)
         await held.release()
     }

@@ -230,8 +230,8 @@ struct ContainerCommandTests {
         #expect(answer.status == 73)
         #expect(
             answer.errors
-                == "someone else made a container of postgres-1 after the plan, so it was not"
-                + " touched. Run plan again\n")
+                == "someone else created a container for postgres-1 after the plan was"
+                + " made, so it was not changed. Run plan again\n")
         #expect(try !scratch.calls().contains { $0.hasPrefix("compose ") })
     }
 
@@ -308,7 +308,8 @@ struct ContainerCommandTests {
         #expect(missing.status == 74)
         #expect(
             missing.errors
-                == "there is no folder \(scratch.path)/disk: mount its disk, then apply again\n")
+                == "the directory \(scratch.path)/disk does not exist: mount its disk, then apply again\n"
+        )
         try FileManager.default.createDirectory(
             at: scratch.url.appending(path: "disk/crm_postgres-4/pgroot"),
             withIntermediateDirectories: true)

@@ -40,7 +40,7 @@ struct DatabaseCommandTests {
                     sql=$(cat)
                     case $sql in
                       *'-- the end') ;;
-                      *) echo "the SQL did not arrive whole; nothing was run" >&2; exit 74 ;;
+                      *) echo "the SQL script arrived incomplete; nothing was run" >&2; exit 74 ;;
                     esac
                     status=0
                     errors=$(printf '%s\\n' "$sql" | docker exec -i -e PGAPPNAME=matriarch \
@@ -91,7 +91,8 @@ struct DatabaseCommandTests {
             #expect(unknown.status == 74)
             #expect(
                 unknown.errors.contains(
-                    "cannot find out how postgres-1 and spilo:\(new) sort text"))
+                    "cannot determine the collation library versions of postgres-1 and spilo:\(new)."
+                ))
         }
         #expect(try compare("2.35", "gone").errors.hasPrefix("no such image\n"))
     }
@@ -106,7 +107,7 @@ struct DatabaseCommandTests {
             try shell.run(command.script, path: scratch.path, truncatingInputTo: 16)
                 == Shell.Answer(
                     status: 74, output: "",
-                    errors: "the SQL did not arrive whole; nothing was run\n"))
+                    errors: "the SQL script arrived incomplete; nothing was run\n"))
         #expect(try scratch.names() == ["docker"])
         #expect(
             try shell.run(command.script, path: scratch.path)
@@ -172,7 +173,7 @@ struct DatabaseCommandTests {
                     status: 124, output: "",
                     errors:
                         "WARNING:  canceling wait for synchronous replication due to user request"
-                        + "\nthe leader has the change, but no synchronous standby confirmed it. Run"
+                        + "\nthe change was committed on the leader, but no synchronous standby confirmed it. Run"
                         + " patronictl list to see why, then apply again\n"))
     }
 
@@ -200,6 +201,8 @@ struct DatabaseCommandTests {
         let cut = try run()
         #expect(cut.status == 1 && cut.output == "rows\n")
         #expect(cut.errors.contains("conflict with recovery"))
-        #expect(cut.errors.hasSuffix("from the leader: --member postgres-1\n") == (leader != nil))
+        #expect(
+            cut.errors.hasSuffix("from the leader instead: --member postgres-1\n")
+                == (leader != nil))
     }
 }

@@ -97,7 +97,7 @@ struct FileCommandTests {
             answer
                 == Shell.Answer(
                     status: 74, output: "",
-                    errors: "the files did not arrive whole; nothing was changed\n"))
+                    errors: "the file transfer was incomplete; nothing was changed\n"))
         #expect(try scratch.text("compose.yaml") == "old")
         #expect(try scratch.names() == ["compose.yaml"])
     }
@@ -152,7 +152,7 @@ struct FileCommandTests {
         let command = try Command.keepAside(
             moving: ["compose.yaml", "docker-compose.yml"], copying: [],
             in: Project(name: "crm", directory: scratch.path))
-        #expect(command.summary == "keep compose.yaml, docker-compose.yml aside")
+        #expect(command.summary == "set aside compose.yaml, docker-compose.yml")
         for content in ["1", "2", "3"] {
             try scratch.write(content, to: "compose.yaml")
             #expect(

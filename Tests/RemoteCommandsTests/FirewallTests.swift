@@ -97,10 +97,10 @@ struct FirewallTests {
         }
         #expect(
             try verdict("8008 28 0.000000\n2379 28 0.000000\n")
-                == "holds: 2 of 2 time out, tried from b")
+                == "holds: 2 of 2 ports are filtered, tested from b")
         #expect(
             try verdict("2379 7 0.000000\n8008 28 0.000312\n")
-                == "broken: 2379 is reached, 8008 is open")
+                == "broken: 2379 is not filtered, 8008 is open")
         // It could not take one of its own ports.
         #expect(throws: AnswerProblem.self) { try verdict("2379 45 0.000000\n8008 28 0.000000\n") }
     }
@@ -137,7 +137,7 @@ struct FirewallTests {
         }
         #expect(
             try run(scripts[2]).errors
-                == "the new rules were not confirmed in time, and the old ones are back: apply again\n"
+                == "the new firewall rules were not confirmed in time and were rolled back: apply again\n"
         )
         #expect(!FileManager.default.fileExists(atPath: folder.appending(path: Firewall.path).path))
     }

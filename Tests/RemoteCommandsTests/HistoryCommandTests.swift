@@ -70,7 +70,9 @@ struct HistoryCommandTests {
         try scratch.write("", to: "state")
         let answer = try shell.run(noted())
         #expect(answer.status == 0 && answer.output == "select 1;\n")
-        #expect(answer.errors.hasPrefix("matriarch: this is not in the server's history: "))
+        #expect(
+            answer.errors.hasPrefix(
+                "matriarch: this command could not be recorded in the server's history: "))
         #expect(answer.errors.split(separator: "\n").count == 1)
         // Where nothing was applied yet there is no history.
         let elsewhere = Project(name: "crm", directory: scratch.path + "/none")
@@ -128,7 +130,7 @@ struct HistoryCommandTests {
             try shell.run(command.script, truncatingInputTo: 50)
                 == Shell.Answer(
                     status: 74, output: "",
-                    errors: "the line did not arrive whole; nothing was written\n"))
+                    errors: "the history entry arrived incomplete; nothing was written\n"))
         #expect(try scratch.names() == ["state"])
     }
 

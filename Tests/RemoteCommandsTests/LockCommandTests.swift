@@ -278,7 +278,7 @@ struct LockCommandTests {
         let command = try Command("write", Script("echo done", limit: .seconds(60)))
             .underLock(of: "a-1", in: project, patience: .seconds(1))
         let refused =
-            "another process holds \(file), so nothing was done; see which with: "
+            "another process holds \(file), so nothing was done; find the process with: "
             + "fuser -v \(file)\n"
         #expect(
             try shell.run(command.script)

@@ -70,7 +70,7 @@ extension LockCommandTests {
             try shell.run(try LockCommands.free(from: "a-1", in: project).script)
                 == Shell.Answer(
                     status: 70, output: "",
-                    errors: "process \(id) does not hold \(file); see who does with: "
+                    errors: "process \(id) does not hold \(file); find the holder with: "
                         + "fuser -v \(file)\n"))
         #expect(bystander.isRunning)
         #expect(bystander.end().status == 0)

@@ -112,7 +112,7 @@ struct PoolerPauseTests {
         try scratch.write("", to: "leader")
         let failed = try shell.start(hold.command.script, path: scratch.path).end()
         #expect(failed.status == 1)
-        #expect(failed.errors == "PgBouncer does not reach the leader\n")
+        #expect(failed.errors == "PgBouncer cannot reach the leader\n")
     }
 
     @Test("a pooler that does not run holds nobody up", arguments: Shell.different)

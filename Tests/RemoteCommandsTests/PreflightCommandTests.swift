@@ -23,7 +23,7 @@ struct PreflightCommandTests {
                     status: 74, output: "",
                     errors:
                         "the user postgres of spilo:100 has ID 100; expected 101, the only ID that can"
-                        + " read the TLS keys and the settings of backups. No member was changed. Use an"
+                        + " read the TLS keys and the backup settings. No member was changed. Use an"
                         + " image with that ID: see docs/changes.md#the-images-user\n"))
         #expect(
             try check("none").errors
@@ -69,8 +69,8 @@ struct PreflightCommandTests {
                 == Shell.Answer(
                     status: 74, output: "",
                     errors:
-                        "the store did not accept a test object: The store refuses the key: with"
-                        + " s3.lock, uploads need s3:PutObject and s3:PutObjectRetention. No settings were"
+                        "the object storage did not accept a test object; the check reports: The"
+                        + " store refuses the key: with s3.lock, uploads need s3:PutObject and s3:PutObjectRetention. No settings were"
                         + " changed on the members. Check that the object storage is reachable, and check the"
                         + " backups block and its secrets. Then apply again\n"
                 ))

@@ -223,9 +223,9 @@ struct SetDataAsideTests {
         }
         #expect(
             try advice(#"{"place" : "75123", "reindex" : ["crm", "shop"], "bytes" : 7}"#)
-                == "this data is from before an image that sorts text otherwise, so queries may miss"
-                + " rows. Run REINDEX DATABASE in crm, shop; see"
-                + " docs/changes.md#collation-changes")
+                == "the restored indexes were built with a different collation version than this image"
+                + " has, so queries may miss rows. Run REINDEX DATABASE in crm, shop;"
+                + " see the section on collations in docs/changes.md")
         // What an earlier release restored does not tell.
         for answer in [Self.restored, #"{"place" : "75123", "reindex" : null}"#] {
             #expect(try advice(answer) == nil)

@@ -94,12 +94,13 @@ struct SettingsReloadTests {
         let locked = try load(#""hostssl all all all md5""#)
         #expect(
             locked.errors
-                == "under the new pg_hba Postgres could not be asked: FATAL:  no pg_hba.conf entry for"
-                + " host \"[local]\"; the old rules are back\n")
+                == "PostgreSQL could not be queried with the new pg_hba in effect: FATAL:  no pg_hba.conf entry for"
+                + " host \"[local]\"; the old rules were restored\n")
         #expect(try scratch.text("pg_hba.conf") == good)
         let wrong = try load(#""local all all trust", "nonsense""#)
         #expect(
-            wrong.errors == "Postgres can't read pg_hba: 2:nonsense; the old rules are back\n")
+            wrong.errors
+                == "PostgreSQL cannot parse pg_hba: 2:nonsense; the old rules were restored\n")
         #expect(try scratch.text("pg_hba.conf") == good)
 
         // A new password takes nothing else with it, also where the next settings are laid on Spilo's file.

@@ -34,7 +34,7 @@ struct ShellWordTests {
         #expect(throws: UnquotableText(text: "a\0b")) { try ShellWord.quote("a\0b") }
         #expect(
             UnquotableText(text: "a\0b").description
-                == "\"a\\0b\" holds a NUL byte, which no command can carry")
+                == "\"a\\0b\" contains a NUL byte, which is not allowed in a command")
     }
 
     @Test("no text is taken apart, expanded or run by a real shell", arguments: Shell.all)

@@ -68,7 +68,7 @@ struct TrustedPathTests {
                 answer
                     == Shell.Answer(
                         status: 77, output: "",
-                        errors: "\(scratch.path)/\(place) can be written by others (owner "
+                        errors: "\(scratch.path)/\(place) is writable by other users (owner "
                             + "\(NSUserName()), mode \(mode)): other users could replace files "
                             + "there, so nothing was done. Run: chmod go-w \(scratch.path)/\(place)\n"
                     ))
@@ -113,7 +113,7 @@ struct TrustedPathTests {
         let open = "rm -rf srv good; mkdir srv good; chmod 1777 good; ln -s ../good/ srv/crm"
         #expect(
             try run(try write(), after: open, in: shell).errors.hasPrefix(
-                "\(scratch.path)/good can be written by others (owner root, mode 1777)"))
+                "\(scratch.path)/good is writable by other users (owner root, mode 1777)"))
         let inner = "rm -rf srv good; mkdir -p srv/crm good; ln -s ../../good srv/crm/env"
         #expect(
             try run(try write(), after: "\(inner); chown -h nobody srv/crm/env", in: shell)
@@ -122,6 +122,6 @@ struct TrustedPathTests {
         let group = "rm -rf srv good; mkdir -p srv/crm; chgrp nogroup srv/crm; chmod 775 srv/crm"
         #expect(
             try run(try write(), after: group, in: shell).errors.hasPrefix(
-                "\(scratch.path)/srv/crm can be written by others (owner root, mode 775)"))
+                "\(scratch.path)/srv/crm is writable by other users (owner root, mode 775)"))
     }
 }
