@@ -28,12 +28,14 @@ struct ActionEffectsTests {
         ]
         let topology = Topology(desired: desired, members: Bench.topology.members)
         let effects = ActionEffects(try Blueprint(topology: topology, secrets: nil))
-        #expect(throws: MissingFact("no file env/pg-1.env belongs on n1")) {
+        #expect(throws: MissingFact("the manifest defines no file env/pg-1.env on n1")) {
             try effects.effects(
                 of: .files(.write, ["compose.yaml", "env/pg-1.env"], on: "n1"),
                 seeing: Self.observed)
         }
-        #expect(throws: MissingFact("the passwords of database roles were withheld")) {
+        #expect(
+            throws: MissingFact("the passwords of database roles are not available without secrets")
+        ) {
             try effects.effects(of: .task(PrepareDatabase()), seeing: Self.observed)
         }
     }
@@ -165,7 +167,10 @@ struct ActionEffectsTests {
         dark.members["pg-1"] = .unreachable("no route")
         #expect(try summaries(.patroni(.configure(patch)), dark) == ["PATCH /config"])
         dark.members = Self.observed.members.mapValues { _ in Self.observed.members["pg-1"]! }
-        #expect(throws: MissingFact("\(dark.members.count) members say that they lead")) {
+        #expect(
+            throws: MissingFact(
+                "\(dark.members.count) members report being the leader; expected exactly one")
+        ) {
             try summaries(.patroni(.configure(patch)), dark)
         }
     }
@@ -249,7 +254,7 @@ struct ActionEffectsTests {
         #expect(
             try summaries(.task(PrepareDatabase()), claimed).first == "prepare the database on n1")
         // One that leaves has no place any more.
-        #expect(throws: MissingFact("a and n2 both have a container of pg-3")) {
+        #expect(throws: MissingFact("a and n2 each have a container for pg-3")) {
             try summaries(.patroni(.switchover(from: "pg-3", to: "pg-1")), claimed)
         }
     }

@@ -37,9 +37,9 @@ struct ClusterLockTests {
             refusal
                 == LockRefusal(
                     "the lock on n-2 is held by ada@laptop (process 4711) since"
-                        + " 2026-11-24T18:21:33Z: apply of crm. Wait until that has ended, or run"
-                        + " this again with a longer --lock-timeout; if its holder hangs: matriarch"
-                        + " unlock",
+                        + " 2026-11-24T18:21:33Z: apply of crm. Wait until it is released, or run"
+                        + " this command again with a longer --lock-timeout; if the process that"
+                        + " holds it is stuck, run: matriarch unlock",
                     isTaken: true))
         #expect(nodes.tries == ["n-1", "n-2"])
         #expect(nodes.holders == ["n-2": "b-1"])
@@ -55,7 +55,7 @@ struct ClusterLockTests {
                 "a-1", on: ["n-1"], patience: .seconds(60), waits: waits, time: time)
         }
         #expect(
-            refusal?.text.contains(": apply of crm; waited 1m for it. Wait until that has") == true)
+            refusal?.text.contains(": apply of crm; waited 1m for it. Wait until it is") == true)
         #expect(time.now == .seconds(60))
         let list = waits.list.withLock { $0 }
         #expect(list.first?.waited == .zero)
@@ -88,10 +88,13 @@ struct ClusterLockTests {
         }
         #expect(
             refusal?.text
-                == "the lock on n-1 is not free yet: commands of an earlier apply still run there"
-                + " (471 recreate postgres-2; 488 pull spilo). Wait until that has ended, or run"
-                + " this again with a longer --lock-timeout; if it hangs, end it on n-1: pkill -g"
-                + " $(ps -o pgid= 471); work that docker or Postgres has begun goes on")
+                == "the lock on n-1 is not free yet: commands from an earlier apply are still"
+                + " running there"
+                + " (471 recreate postgres-2; 488 pull spilo). Wait until it is released, or run"
+                + " this command again with a longer --lock-timeout; if the command is stuck,"
+                + " terminate it on n-1: pkill -g"
+                + " $(ps -o pgid= 471); work that docker or PostgreSQL has already started continues"
+        )
     }
 
     @Test("a node that cannot be reached any more gives no lock, and is not waited for")
@@ -101,7 +104,7 @@ struct ClusterLockTests {
             _ = try await acquire("a-1", on: ["n-1", "n-2"])
         }
         #expect(
-            refusal == LockRefusal("the lock on n-2 could not be taken: no route to n-2"))
+            refusal == LockRefusal("the lock on n-2 could not be acquired: no route to n-2"))
         #expect(nodes.holders.isEmpty)
     }
 
@@ -164,11 +167,11 @@ struct ClusterLockTests {
     @Test(
         "a holder's record that is hostile, cut or missing never fails, and names somebody",
         arguments: [
-            ("", "somebody who left no record"), ("a-1\n12\n", "somebody who left no record"),
-            ("a-1\n12\n[1,2]\n", "somebody (process 0) since some time"),
+            ("", "an unknown process"), ("a-1\n12\n", "an unknown process"),
+            ("a-1\n12\n[1,2]\n", "an unknown user (process 0) since an unknown time"),
             (
                 "a-1\n12\n{\"who\":\"\\u001b[31mada\",\"pid\":99999999999999999999}\n",
-                "\u{1b}[31mada (process 0) since some time"
+                "\u{1b}[31mada (process 0) since an unknown time"
             ),
         ])
     func hostile(record: String, text: String) {

@@ -59,8 +59,8 @@ struct DoubtTests {
         #expect(
             bench.report?.outcome
                 == .stopped(
-                    "a: connection lost; not done within 1m: the container of pg-2 on n2 is still"
-                        + " as before; the command may still be running there"))
+                    "a: connection lost; not done within 1m: the container of pg-2 on n2 is"
+                        + " unchanged; the command may still be running on the server"))
     }
 
     @Test("is a success once another container is healthy, or the same one started later")
@@ -91,9 +91,12 @@ struct DoubtTests {
         bench.read("a", told, after: .seconds(39), observed: leader("pg-1"))
         #expect(bench.acts.isEmpty && bench.report == nil)
         bench.read("a", told, after: .seconds(2), observed: leader("pg-1"))
-        #expect(bench.report?.outcome == .stopped("a: 503; pg-1 still leads 41s later"))
+        #expect(bench.report?.outcome == .stopped("a: 503; pg-1 is still the leader after 41s"))
         // Told as failed it would be over: the request may still be found in etcd.
-        #expect(bench.report?.steps.map(\.outcome) == [.unknown("503; pg-1 still leads 41s later")])
+        #expect(
+            bench.report?.steps.map(\.outcome) == [
+                .unknown("503; pg-1 is still the leader after 41s")
+            ])
     }
 
     @Test("that is a switchover is a success however late the candidate leads")

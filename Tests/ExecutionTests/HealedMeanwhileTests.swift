@@ -19,7 +19,7 @@ import Testing
         #expect(
             outcome([.field("image", from: "spilo:1", to: "spilo:2"), .broken("it is running")])
                 == .stopped(
-                    "a: pg-2 is healthy again, so nothing was done. Its change is still missing: run"
+                    "a: pg-2 is healthy again, so nothing was done. The change is still pending: run"
                         + " plan again"))
     }
 }

@@ -218,8 +218,8 @@ struct HoldTests {
         let reason = "clients wait (n2): not possible yet: busy"
         #expect(
             world.deeds == [
-                "let go", "rest", "\(reason). The step goes on without that",
-                "it is checked once more",
+                "let go", "rest", "\(reason). The step continues without it",
+                "checking the preconditions again",
                 "act, 0 held", "end",
             ])
     }

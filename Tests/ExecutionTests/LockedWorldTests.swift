@@ -86,14 +86,14 @@ struct LockedWorldTests {
         let locked = world(shell, under: lock)
         await #expect(
             throws: NoAnswer.unreachable(
-                "this apply has no lock on n-3, and changes nothing there")
+                "this apply holds no lock on n-3, so it cannot make changes there")
         ) { _ = try await locked.perform(command, on: "n-3") }
         #expect(shell.performed.withLock { $0 } == [])
         // Requests did go there.
         let place = WebAddress(node: "n-3", host: "127.0.0.1", port: 8008, path: "/restart")
         await #expect(
             throws: NoAnswer.unreachable(
-                "this apply has no lock on n-3, and changes nothing there")
+                "this apply holds no lock on n-3, so it cannot make changes there")
         ) {
             _ = try await locked.send(WebRequest(method: .post, address: place), limit: .seconds(1))
         }
@@ -105,7 +105,7 @@ struct LockedWorldTests {
         let locked = world(shell, under: try await lock())
         await #expect(
             throws: NoAnswer.unknownOutcome(
-                "n-1: the connection was lost; it has ended since")
+                "n-1: the connection was lost; the command has since ended")
         ) { _ = try await locked.perform(command, on: "n-1") }
         let end = Command.awaitEnd(in: project, on: "n-1", limit: .seconds(60))
         #expect(try shell.asked.withLock { $0 } == [Query(end.script.get())])
@@ -116,7 +116,8 @@ struct LockedWorldTests {
         let shell = Recorder(failing: .unknownOutcome("n-1: no answer"), answering: 1)
         let locked = world(shell, under: try await lock())
         await #expect(
-            throws: NoAnswer.unknownOutcome("n-1: no answer; it may still run there")
+            throws: NoAnswer.unknownOutcome(
+                "n-1: no answer; the command may still be running on the server")
         ) { _ = try await locked.perform(command, on: "n-1") }
     }
 

@@ -38,12 +38,12 @@ struct PatroniAnswerTests {
         #expect(
             outcome(.restart("pg-2"), 503, "postgres is still starting")
                 == .unknown(
-                    "Patroni could not confirm the restart of Postgres in pg-2 (503): "
+                    "Patroni could not confirm the restart of PostgreSQL on pg-2 (503): "
                         + "postgres is still starting"))
         #expect(
             outcome(.restart("pg-2"), 503, "restart failed")
                 == .failed(
-                    "Patroni refused the restart of Postgres in pg-2 (503): restart failed"))
+                    "Patroni refused the restart of PostgreSQL on pg-2 (503): restart failed"))
     }
 
     @Test("503 to a restart whose conditions do not hold any more says that nothing was restarted")
@@ -51,8 +51,8 @@ struct PatroniAnswerTests {
         #expect(
             outcome(.restart("pg-2"), 503, "restart conditions are not satisfied")
                 == .failed(
-                    "Patroni did not restart Postgres in pg-2: its role changed, or no parameter"
-                        + " waits for a restart any more (503: restart conditions are not satisfied)"
+                    "Patroni did not restart PostgreSQL on pg-2: its role changed, or a restart"
+                        + " is no longer pending (503: restart conditions are not satisfied)"
                 ))
     }
 
@@ -61,7 +61,7 @@ struct PatroniAnswerTests {
         #expect(outcome(.reinitialize("pg-2"), 200, "reinitialize started") == .succeeded)
         #expect(
             outcome(.reinitialize("pg-2"), 503, "")
-                == .failed("Patroni refused the reinitialisation of pg-2 (503): no text"))
+                == .failed("Patroni refused the reinitialization of pg-2 (503): empty response"))
     }
 
     /// It was cut after 400 bytes, and what that left of a secret was shown.

@@ -36,9 +36,10 @@ struct PerformerTests {
             await outcome(saying: words)
                 == .failed(
                     "start postgres-2 on n-2: exit status 1: \(words); another container uses this"
-                        + " port. To see which, run on n-2: docker ps. If none does, docker still"
-                        + " reserves the port since a power cut: stop the cluster there (matriarch"
-                        + " maintain), run docker compose down in the project's directory (it keeps"
+                        + " port. To find out which, run on n-2: docker ps. If none does, docker has"
+                        + " kept the port reserved since a power failure: stop the cluster on that"
+                        + " server (matriarch"
+                        + " maintain), run docker compose down in the project directory (this keeps"
                         + " the volumes), restart docker, run matriarch maintain … n-2 --done, and"
                         + " apply again"
                 ))
@@ -50,9 +51,9 @@ struct PerformerTests {
         #expect(
             await outcome(saying: words)
                 == .failed(
-                    "start postgres-2 on n-2: exit status 1: \(words); a program outside docker"
-                        + " uses this port, or a container on another address. To see which, run on"
-                        + " n-2: ss -ltnp; docker ps"))
+                    "start postgres-2 on n-2: exit status 1: \(words); this port is used by a"
+                        + " program outside docker, or by a container on another address. To find"
+                        + " out which, run on n-2: ss -ltnp; docker ps"))
     }
 
     @Test("what docker says of anything else gets no advice")
@@ -70,16 +71,16 @@ struct PerformerTests {
             (
                 "Error response from daemon: manifest for registry.example/spilo:9 not found: manifest"
                     + " unknown",
-                "the registry does not have it for this server: correct the name or the tag in the"
-                    + " manifest"
+                "the registry has no such image for this server's platform: correct the name or"
+                    + " the tag in the manifest"
             ),
             (
                 "pull access denied for spilo, repository does not exist or may require 'docker login'",
-                "correct the image's name in the manifest, or run docker login there"
+                "correct the image name in the manifest, or run docker login on that server"
             ),
             (
                 "dial tcp: lookup registry.example: no such host",
-                "the server does not reach the registry: see its network, DNS and proxy"
+                "the server cannot reach the registry: check its network, DNS and proxy settings"
             ),
         ] {
             #expect(

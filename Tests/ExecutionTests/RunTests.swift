@@ -447,6 +447,6 @@ struct RunTests {
         #expect(
             Bench([step("a", .task(PrepareDatabase())), step("a", .task(PrepareDatabase()))])
                 .report?.outcome
-                == .stopped("the plan names a step twice"))
+                == .stopped("the plan contains a step twice"))
     }
 }

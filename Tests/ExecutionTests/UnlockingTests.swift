@@ -31,31 +31,32 @@ struct UnlockingTests {
     @Test("what the second look shows is told, whatever the attempt said")
     func after() {
         let found = LockState.held(by: holder("a-1"))
-        #expect(text(found, .free) == "the lock on n-1 was freed")
-        #expect(text(found, .free, "the connection was lost") == "the lock on n-1 was freed")
+        #expect(text(found, .free) == "the lock on n-1 was released")
+        #expect(text(found, .free, "the connection was lost") == "the lock on n-1 was released")
         #expect(
             text(found, .held(by: holder("b-1")))
-                == "the lock on n-1 was freed, but now another apply has it: it is \(told)"
+                == "the lock on n-1 was released, but another apply has acquired it: it is \(told)"
         )
         #expect(
             text(found, .held(by: nil))
-                == "the lock on n-1 was freed, but now another apply has it: it is held by somebody"
-                + " who left no record")
+                == "the lock on n-1 was released, but another apply has acquired it: it is held by"
+                + " an unknown process")
         #expect(
             text(found, found, "exit status 70: no")
-                == "the lock on n-1 was not freed: exit status 70: no; it is \(told)")
+                == "the lock on n-1 was not released: exit status 70: no; it is \(told)")
         #expect(
             text(found, .unreachable("no route"))
-                == "the lock on n-1 was freed, but could not be checked afterwards: no route"
+                == "the lock on n-1 was released, but could not be checked afterwards: no route"
         )
         #expect(
             text(found, .unreachable("no route"), "lost")
-                == "n-1 could not be asked: no route")
+                == "n-1 could not be checked: no route")
         #expect(
             text(.free, .held(by: holder("b-1"))) == "the lock on n-1 is \(told)")
         #expect(
             text(found, .working(["4711 start postgres-1"])).hasPrefix(
-                "the lock on n-1 is not free yet: commands of an earlier apply still run there "
-                    + "(4711 start postgres-1); if it hangs, end it on n-1: "))
+                "the lock on n-1 is not free yet: commands from an earlier apply are still running "
+                    + "there (4711 start postgres-1); if the command is stuck, terminate it on n-1: "
+            ))
     }
 }

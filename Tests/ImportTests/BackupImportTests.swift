@@ -74,18 +74,18 @@ import Testing
             imported.text.hasSuffix(
                 """
                 backups:
-                  store:
-                    s3: { bucket: copies, endpoint: "https://store.example", path: a/b, authority: shop-store-ca.pem, lock: "7 days" }
+                  storage:
+                    s3: { bucket: copies, endpoint: "https://store.example", prefix: a/b, caFile: shop-store-ca.pem, objectLock: "7 days" }
                     accessKey: { secret: backup-access-key }
                     secretKey: { secret: backup-secret-key }
-                  moreStores:
-                    - { s3: { bucket: more, region: eu-1 }, serverRole: true }
+                  additionalStorage:
+                    - { s3: { bucket: more, region: eu-1 }, iamRole: true }
                   schedule: "30 2 * * sun"
-                  madeBy: replica
-                  deltas: 6
-                  limits: { line: 50MiB }
-                  keep: "30 days"
-                  maxLoss: 5m
+                  source: replica
+                  incrementals: 6
+                  limits: { bandwidth: 50MiB }
+                  retention: "30 days"
+                  rpo: 5m
                   encryption: { secret: backup-key }
 
                 """), "\(imported.text)")
@@ -104,7 +104,7 @@ import Testing
         #expect(outcome.plan.hazards == [.endBackups])
         #expect(
             outcome.imported.notes.contains(
-                "the cluster makes backups, but no server has backups/store.env. Write the block backups"
-                    + " again: without it, the plan ends the backups"))
+                "the cluster creates backups, but no server has backups/store.env. Add the backups"
+                    + " block manually: without it, the plan turns backups off"))
     }
 }

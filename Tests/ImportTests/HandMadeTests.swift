@@ -37,7 +37,8 @@ import Testing
         #expect(manifest.text.contains("username: boss"))
         #expect(manifest.secrets["patroni"]?.reveal() == "p4tr0ni-of-people")
         #expect(!manifest.text.contains("p4tr0ni"))
-        #expect(manifest.notes.contains { $0.contains("Set PATRONI_PASSWORD to it yourself") })
+        #expect(
+            manifest.notes.contains { $0.contains("Set PATRONI_PASSWORD to its value manually") })
     }
 
     /// The block that it was told to add could not have the usual ports.
@@ -51,9 +52,9 @@ import Testing
         #expect(try people.disturbed(by: manifest) == [])
         #expect(
             manifest.notes.contains {
-                $0.hasPrefix("pgbouncer is a PgBouncer of your own")
+                $0.hasPrefix("pgbouncer is your own PgBouncer")
                     && $0.contains(
-                        "add the block pooler with ports: { write: 6434, read: 6435 } to")
+                        "add a pooler section with ports: { write: 6434, read: 6435 } to")
             }, "\(manifest.notes)")
     }
 
@@ -99,10 +100,10 @@ import Testing
         #expect(try people.disturbed(by: manifest) == [])
         let told = manifest.notes.joined(separator: "\n")
         for words in [
-            "containers have names of their own (container_name: pg). New ones are called shop-",
+            "containers have custom names (container_name: pg). New containers are named shop-",
             "postgres-1 on db-1 has privileged: true, networks: [proxy]",
-            "services.web is left out: it uses the server's own network",
-            "services.files is left out: its volume nas is none of the project's",
+            "services.web is omitted: it uses host networking",
+            "services.files is omitted: its volume nas does not belong to the compose project",
         ] {
             #expect(told.contains(words), "\(told)")
         }
@@ -123,8 +124,11 @@ import Testing
             of: try people.known(), people.observed, databases: ["shop", "other"])
         let lines = manifest.text.split(separator: "\n").map(String.init)
         for (comment, key) in [
-            ("etcd has one image for all members, and etcd-3 runs etcd:older", "  image:"),
-            ("postgres.database is the largest of shop, other", "  database: shop"),
+            (
+                "the manifest has one image for all etcd members, but etcd-3 runs etcd:older",
+                "  image:"
+            ),
+            ("postgres.database was set to the largest of shop, other", "  database: shop"),
             ("postgres-1 on db-1 has privileged: true", "    postgres-1:"),
         ] {
             let places = lines.indices.filter { lines[$0].contains("# \(comment)") }
@@ -152,7 +156,7 @@ import Testing
         #expect(manifest.text.contains("network: shop_back }"), "\(manifest.text)")
         #expect(
             manifest.notes.contains {
-                $0.hasPrefix("services.web is left out: it has networks: [front]")
+                $0.hasPrefix("services.web is omitted: it has networks: [front]")
             }, "\(manifest.notes)")
         #expect(try people.disturbed(by: manifest) == [])
     }
@@ -166,7 +170,9 @@ import Testing
             })
         let notes = try people.imported().notes
         #expect(
-            notes.contains { $0.hasPrefix("Patroni remembers postgres-9 as a leader, and") },
+            notes.contains {
+                $0.hasPrefix("Patroni's history lists postgres-9 as a former leader, but")
+            },
             "\(notes)")
     }
 
@@ -236,7 +242,7 @@ import Testing
             manifest.text.contains(
                 "postgres-2: { node: db-2, ports: { postgres: 5432, patroni: 8008 } }"),
             "\(manifest.text)")
-        #expect(manifest.notes.contains { $0.contains("postgres-2 on db-2 publishes no port") })
+        #expect(manifest.notes.contains { $0.contains("postgres-2 on db-2 does not publish its") })
     }
 
     @Test("what a manifest refuses must become a comment with the reason, and the rest must count")

@@ -56,9 +56,9 @@ import Testing
         let notes = try people.imported().notes
         #expect(
             notes.contains(
-                "no container shows the password replication (PGPASSWORD_STANDBY). If nobody ever set"
-                    + " one, it is Spilo's own, which everybody knows: change it first. Then set"
-                    + " REPLICATION_PASSWORD to it yourself"), "\(notes)")
+                "the replication password (PGPASSWORD_STANDBY) was not found in any container. If it"
+                    + " was never set, it is Spilo's publicly known default, so change it first."
+                    + " Then set REPLICATION_PASSWORD to the password manually"), "\(notes)")
     }
 
     /// The database got Supabase's roles and grants.
@@ -107,10 +107,12 @@ import Testing
         }
         let manifest = try people.imported()
         let told = manifest.notes.joined(separator: "\n")
-        #expect(told.contains("services.pool is left out: it differs on each server"), "\(told)")
-        #expect(told.contains("old does not run, so it is left out"), "\(told)")
-        #expect(told.contains("ill has a health check that fails, so it is left out"), "\(told)")
-        #expect(told.contains("services.worker is left out: it runs 3 times on db-1"), "\(told)")
+        #expect(
+            told.contains("services.pool is omitted: its configuration differs between servers"),
+            "\(told)")
+        #expect(told.contains("old is not running, so it is omitted"), "\(told)")
+        #expect(told.contains("ill is failing its health check, so it is omitted"), "\(told)")
+        #expect(told.contains("services.worker is omitted: it runs 3 times on db-1"), "\(told)")
         #expect(!manifest.text.contains("\n  old:"))
         #expect(try people.disturbed(by: manifest) == [])
     }
@@ -139,7 +141,7 @@ import Testing
             let manifest = try people.imported()
             #expect(manifest.text.contains("\nhaproxy:\n") == isTaken, "\(manifest.text)")
             let isTold = manifest.notes.contains {
-                $0.hasPrefix("haproxy does more than a manifest")
+                $0.hasPrefix("haproxy has settings that a manifest cannot express")
             }
             #expect(isTold != isTaken, "\(manifest.notes)")
         }
@@ -160,7 +162,7 @@ import Testing
         }
         let notes = try people.imported().notes
         #expect(
-            notes.contains { $0.hasPrefix("haproxy looks for members at 10.0.0.4 too") }, "\(notes)"
+            notes.contains { $0.hasPrefix("haproxy also lists members at 10.0.0.4,") }, "\(notes)"
         )
     }
 
@@ -204,7 +206,10 @@ import Testing
         #expect(taken.notes.contains { $0.hasPrefix("haproxy has no port for replicas and its") })
         let left = try imported(["front", "shop_default"])
         #expect(!left.text.contains("\nhaproxy:\n"))
-        #expect(left.notes.contains { $0.hasPrefix("haproxy has networks: [front], which no") })
+        #expect(
+            left.notes.contains {
+                $0.hasPrefix("haproxy has networks: [front], which a manifest cannot")
+            })
     }
 
     /// Others in the project went on looking for it at the port that it had inside.
@@ -225,7 +230,9 @@ import Testing
         }
         let notes = try people.imported().notes
         #expect(
-            notes.contains { $0.hasPrefix("haproxy publishes a port under another number") },
+            notes.contains {
+                $0.hasPrefix("haproxy publishes a container port on a different host port")
+            },
             "\(notes)")
     }
 

@@ -43,7 +43,7 @@ import Testing
             (["serve", "--admin-pw", "made-up"], "--admin-pw"),
             (["serve", "--auth=made"], "--auth"),
             (["cache", "requirepass", "made-up"], "requirepass"),
-            (["sh", "-c", "PW=made-up exec serve"], "PW"), (["serve", "m4d3up0123"], "word 2"),
+            (["sh", "-c", "PW=made-up exec serve"], "PW"), (["serve", "m4d3up0123"], "argument 2"),
         ] as [([String], String?)])
     func command(words: [String], doubt: String?) {
         #expect(texts.doubt(in: words) == doubt)

@@ -41,7 +41,7 @@ import Testing
         let example = try String(
             contentsOf: Self.root.appending(path: "examples/cluster.yaml"), encoding: .utf8)
         let next = "    maximum_lag_on_failover"
-        let text = example.replacing("recovery: balanced", with: "recovery: calm")
+        let text = example.replacing("failover: balanced", with: "failover: conservative")
             .replacing(next, with: ownTimes + next)
         let desired = try #require(
             ManifestDecoder.decode(Array(text.utf8), file: "calm").clusters.first)
@@ -108,7 +108,10 @@ import Testing
         let decoded = ManifestDecoder.decode(Array(text.utf8), file: "own")
         try expectReturn(of: try #require(decoded.clusters.first, "\(decoded.problems)"), "own")
         let both = ManifestDecoder.decode(Array("\(text)\(name): {}\n".utf8), file: "both")
-        #expect(both.problems.contains { $0.description.contains("services.\(name) has the name") })
+        #expect(
+            both.problems.contains {
+                $0.description.contains("services.\(name) has the same name as")
+            })
     }
 
     private static func withoutWhatNoServerShows(_ desired: Desired) -> Desired {

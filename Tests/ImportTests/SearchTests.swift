@@ -100,8 +100,8 @@ import Testing
         } catch {
             #expect(
                 (error as? ImportProblem)?.text
-                    == "Patroni does not answer, so nobody knows all members: nothing listens there."
-                    + " Repair the cluster first, then import it")
+                    == "Patroni does not respond, so the full list of members is unknown: nothing"
+                    + " listens there. Repair the cluster first, then import it")
         }
     }
 
@@ -146,9 +146,9 @@ import Testing
         } catch {
             #expect(
                 (error as? ImportProblem)?.text
-                    == "etcd lists etcd-1, etcd-2, etcd-3, but the compose project shop has only"
-                    + " etcd-1, etcd-2. Each member has to be in a project of that name on its"
-                    + " server. One that is gone for good has to leave the list first")
+                    == "etcd lists etcd-1, etcd-2, etcd-3, but the Compose project shop has only"
+                    + " etcd-1, etcd-2. Every member must be in a project with that name on its"
+                    + " server. If a member is permanently gone, remove it from etcd first")
         }
     }
 
@@ -201,15 +201,17 @@ import Testing
         }
         var node = ObservedNode()
         #expect(
-            await problem(node) == "no Patroni runs there. For a new cluster: matriarch init")
+            await problem(node)
+                == "Patroni is not running on the given servers. To create a new cluster, run"
+                + " matriarch init")
         #expect(
             await problem(node, project: "shop")
-                == "the compose project shop has no container there")
+                == "the Compose project shop has no containers on these servers")
         node.neighbours = [Neighbour(name: "pg", isPatroni: true)]
-        #expect(await problem(node)?.hasPrefix("pg was not made by docker compose") == true)
+        #expect(await problem(node)?.hasPrefix("pg was not created by Docker Compose") == true)
         node.neighbours = ["a", "b"].map { Neighbour(name: $0, project: $0, isPatroni: true) }
         #expect(
-            await problem(node)?.hasPrefix("several compose projects have a Patroni: a, b") == true)
+            await problem(node)?.hasPrefix("several Compose projects run Patroni: a, b") == true)
     }
 
     // MARK: - New clusters
@@ -261,7 +263,7 @@ import Testing
         #expect(plan.blockers == [])
         #expect(plan.steps.contains { $0.id.rawValue.hasPrefix("bootstrap:") })
         #expect(manifest.text.split(separator: "\n").count < 45, "\(manifest.text)")
-        #expect(manifest.notes.contains { $0.contains("runs postgres outside of docker") })
+        #expect(manifest.notes.contains { $0.contains("runs postgres outside Docker") })
     }
 
     @Test("the pooler that a new manifest offers must work once it is no comment any more")
@@ -310,8 +312,8 @@ import Testing
         }
         #expect(
             error?.problems == [
-                "203.0.113.1 runs a cluster already (pg). To keep that one: matriarch import"
-                    + " root@203.0.113.1"
+                "203.0.113.1 already runs a cluster (pg). To manage that cluster, run matriarch"
+                    + " import root@203.0.113.1"
             ])
     }
 

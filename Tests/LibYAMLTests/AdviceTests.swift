@@ -7,14 +7,14 @@ struct AdviceTests {
         "what it mostly comes from must be said",
         arguments: [
             ("a: 1\nb:2\nc: 3\n", "line 2 needs a space after its colon"),
-            ("a: b: c\n", "a value with a colon and a space in it needs quotes"),
-            ("a: 1\n  b: 2\n", "is this line indented like its neighbours?"),
-            ("a: 1\n<<<<<<< HEAD\nb: 2\n=======\n", "a merge conflict is left here"),
+            ("a: b: c\n", "a value that contains a colon followed by a space needs quotes"),
+            ("a: 1\n  b: 2\n", "check the indentation of this line"),
+            ("a: 1\n<<<<<<< HEAD\nb: 2\n=======\n", "resolve the merge conflict here"),
             ("a: 1\nb:2\n  c: 3\n", "line 2 needs a space after its colon"),
-            ("a: 1\nb: \"x\n", "the quote that begins there is not closed"),
-            ("a: {{ n }}\n", "fill in the template first; a value that begins with { needs quotes"),
-            ("a: \"x\nb: 1\nc: \"d\"\n", "is the quote that begins there closed?"),
-            ("a: [1, 2\nb: 3\n", "is each bracket and quote before it closed?"),
+            ("a: 1\nb: \"x\n", "the quote that starts here is not closed"),
+            ("a: {{ n }}\n", "render the template first; a value that begins with { needs quotes"),
+            ("a: \"x\nb: 1\nc: \"d\"\n", "check that the quote that starts here is closed"),
+            ("a: [1, 2\nb: 3\n", "check that all earlier brackets and quotes are closed"),
             ("a:\n\t- 1\n", "indent with spaces, not tabs"),
         ])
     func advice(text: String, hint: String) {
@@ -32,7 +32,7 @@ struct AdviceTests {
         ])
     func place(text: String, line: Int, column: Int) {
         let problem = YAMLStream.parse(Array(text.utf8)).problems.first
-        #expect(problem?.hint == "is the quote that begins there closed?")
+        #expect(problem?.hint == "check that the quote that starts here is closed")
         #expect(problem?.mark == YAMLMark(line: line, column: column))
     }
 }

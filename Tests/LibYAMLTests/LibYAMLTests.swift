@@ -62,7 +62,7 @@ struct LibYAMLTests {
         #expect(stream.documents.map(\.plain) == ["{a:1}", "{b:2}"])
         #expect(
             stream.problems.map(\.description) == [
-                "5:4: alias *x of an anchor that does not come before it"
+                "5:4: alias *x refers to an anchor that is not defined before it"
             ])
         #expect(parse("").documents.isEmpty)
         #expect(parse("# only a comment\n").problems.isEmpty)
@@ -77,8 +77,8 @@ struct LibYAMLTests {
         }
         #expect(
             parse(text).problems.map(\.description) == [
-                "6:45: more than 1000000 values, aliases expanded; repeat less through aliases,"
-                    + " or split it into several files"
+                "6:45: the file has more than 1000000 values after expanding aliases;"
+                    + " use fewer aliases, or split the file"
             ])
     }
 
@@ -93,7 +93,7 @@ struct LibYAMLTests {
         #expect(problems(104) == [])
         #expect(
             problems(30_000) == [
-                "2:421: aliases repeat more than 10485760 bytes; repeat less through them"
+                "2:421: aliases expand to more than 10485760 bytes; use fewer aliases"
             ])
     }
 
@@ -106,7 +106,7 @@ struct LibYAMLTests {
         ]
         for text in texts {
             let found = parse(text).problems.map(\.found)
-            #expect(found == ["values nested more than 200 levels deep"])
+            #expect(found == ["values are nested more than 200 levels deep"])
         }
     }
 
@@ -126,9 +126,9 @@ struct LibYAMLTests {
                 "2:4: byte 0xC3 is not valid UTF-8; save the file as UTF-8"
             ),
             (
-                Array("a: \u{7}".utf8), "1:4: control character U+0007 in the text; remove it"
+                Array("a: \u{7}".utf8), "1:4: control character U+0007 is not allowed; remove it"
             ),
-            (Array("a\0".utf8), "1:2: control character U+0000 in the text; remove it"),
+            (Array("a\0".utf8), "1:2: control character U+0000 is not allowed; remove it"),
             (
                 [0xef, 0xbb, 0xbf, 0x61, 0x80],
                 "1:2: byte 0x80 is not valid UTF-8; save the file as UTF-8"
@@ -145,7 +145,7 @@ struct LibYAMLTests {
     func otherLineBreaks(lineBreak: String) {
         #expect(
             parse("a: 1\(lineBreak)b: é\0").problems.map(\.description) == [
-                "2:5: control character U+0000 in the text; remove it"
+                "2:5: control character U+0000 is not allowed; remove it"
             ])
     }
 
@@ -157,7 +157,7 @@ struct LibYAMLTests {
         #expect(parse(text).problems.isEmpty)
         #expect(
             parse(text + "#").problems.map(\.description) == [
-                "1:1: the text has 10485761 bytes, more than the limit of 10485760;"
+                "1:1: the file has 10485761 bytes, more than the limit of 10485760;"
                     + " split it into several files"
             ])
     }

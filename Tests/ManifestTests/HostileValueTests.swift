@@ -60,7 +60,8 @@ struct HostileValueTests {
             #expect(found.count == 1)
             #expect(
                 found.first?.hasSuffix(
-                    "error: postgres.environment.A has \(what); expected text on one line") == true,
+                    "error: postgres.environment.A has \(what); expected a single-line string")
+                    == true,
                 "\(found)")
         }
         let carried = [

@@ -24,7 +24,7 @@ struct ManifestTests {
             let decoded = ManifestDecoder.decode(try Files.read(file), file: file, beside: claims)
             claims = decoded.claims
             // The reference cluster is one server without a private network.
-            let known = "Postgres and HAProxy answer on the public address 203.0.113.10"
+            let known = "PostgreSQL and HAProxy listen on the public address 203.0.113.10"
             #expect(decoded.problems.filter { $0.found != known }.map(\.description) == [])
             #expect(decoded.clusters.count == 1)
         }

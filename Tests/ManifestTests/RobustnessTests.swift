@@ -98,7 +98,7 @@ struct RobustnessTests {
     func boundedAnswer() {
         let decoded = decode("kind: Cluster\n" + (0..<5000).map { "unknown\($0): 1\n" }.joined())
         #expect(decoded.problems.count == 1001)
-        #expect(decoded.problems.last?.found == "4005 more problems from here on")
+        #expect(decoded.problems.last?.found == "4005 more problems follow and are not shown")
     }
 
     @Test("A cluster larger than any is refused before its names are compared with each other")
@@ -107,7 +107,7 @@ struct RobustnessTests {
         let decoded = decode("x-a: [\(items)]\n")
         #expect(
             decoded.problems.map(\.description) == [
-                "m:1:1: error: a cluster of 20003 values; expected at most 20000"
+                "m:1:1: error: the cluster has 20003 values; expected at most 20000"
             ])
         #expect(decoded.clusters.isEmpty)
     }

@@ -18,14 +18,16 @@ struct ValueTests {
 
     @Test("Durations have units from the largest to the smallest, each once")
     func durations() {
-        let read = ["500ms", "30s", "10m", "1h30m", "1m5ms", "90s"].map { Duration(written: $0) }
+        let read = ["500ms", "30s", "10m", "1h30m", "1m5ms", "90s", "5d"].map {
+            Duration(written: $0)
+        }
         #expect(
             read == [
                 .milliseconds(500), .seconds(30), .seconds(600), .seconds(5400),
-                .milliseconds(60_005), .seconds(90),
+                .milliseconds(60_005), .seconds(90), .seconds(432_000),
             ])
         for text in [
-            "", "5", "0s", "1s1m", "1m1m", "-1s", "1.5s", "ms", "9999999999s", "1s ", "5d",
+            "", "5", "0s", "1s1m", "1m1m", "-1s", "1.5s", "ms", "9999999999s", "1s ", "5y",
         ] {
             #expect(Duration(written: text) == nil, "\(text)")
         }
@@ -150,12 +152,12 @@ struct ValueTests {
         let problems = RuntimeChecks.problems(of: Secrets(values), for: desired)
         #expect(
             problems == [
-                "the secret anon-key has the control character U+1B; expected text, which may have"
-                    + " several lines",
-                "the secret authenticator has no value; expected one from its source",
+                "the secret anon-key has the control character U+1B; expected plain text, which"
+                    + " may span several lines",
+                "the secret authenticator has no value; expected a value from its source",
                 "the secret replication is empty; expected a value from its source",
-                "the secret superuser is a public default of Spilo; expected a password of your own"
-                    + " for the superuser user",
+                "the secret superuser is one of Spilo's publicly known default passwords; expected"
+                    + " a password of your own for the superuser user",
             ])
     }
 
@@ -177,8 +179,8 @@ struct ValueTests {
                 "realtime does not work with the secret secret-key-base: SECRET_KEY_BASE needs at"
                     + " least 64 bytes",
                 "rest does not work with the secret jwt: PGRST_JWT_SECRET needs at least 32 bytes",
-                "studio may fail to connect to the database: the secret supabase_admin has one of /"
-                    + " @ # ? %, which have another meaning in an address",
+                "studio may fail to connect to the database: the secret supabase_admin contains one"
+                    + " of / @ # ? %, which have a special meaning in a connection URI",
             ])
     }
 
@@ -197,8 +199,8 @@ struct ValueTests {
             RuntimeChecks.problems(of: Secrets(values), for: desired) == [
                 "the secret replication has a line break or another control character; expected"
                     + " a password on one line",
-                "the secret superuser has a character that is not ASCII, and Patroni cannot start a"
-                    + " cluster with it; expected an ASCII password for the superuser user",
+                "the secret superuser contains a non-ASCII character, which prevents Patroni from"
+                    + " starting a cluster; expected an ASCII password for the superuser user",
             ])
     }
 

@@ -45,9 +45,9 @@ struct BlueprintTests {
         }
         #expect(
             error?.description == """
-                "B C" of rest holds a secret, and its name cannot be written in an env file; \
+                "B C" of rest contains a secret, but its name is not valid in an env file; \
                 expected letters, digits and _
-                A of rest holds a NUL byte, which no environment can carry
+                A of rest contains a NUL byte, which is not allowed in an environment variable
                 """)
     }
 

@@ -48,7 +48,7 @@ struct HistoryTests {
             HistoryText.render(told(records)) == """
                 shop: 2 applies
 
-                2026-11-24T19:00:00Z  did not end (killed, or cut off), 2 steps
+                2026-11-24T19:00:00Z  did not finish (killed or disconnected), 2 steps
                   by        runner@ci\\u{1b}[31m, for octo
                   apply     20261124T190000Z-00000000, plan 1f9a3c0b12ab
                   manifest  ab12cd34ef56
@@ -63,7 +63,7 @@ struct HistoryTests {
                     succeeded  pull:hil-1 (2.5s)
                     failed     recreate:postgres-2: does not stream
 
-                hil-3 could not be asked: no route\\u{1b}[2J
+                hil-3 could not be checked: no route\\u{1b}[2J
                 skipped 1 line on hil-2 that could not be read
 
                 """)
@@ -131,7 +131,7 @@ struct HistoryTests {
             HistoryText.render(commands) == """
                 shop: 0 applies
 
-                what people ran
+                commands run by users
                   2026-11-24T18:55:00Z  backup now on hil-2, by ada@laptop, for octo
                   2026-11-24T18:50:00Z  backup verify on hil-2, by ada@laptop, for octo, failed \
                 after 3.0s: The backup is damaged: a part of it is missing.

@@ -28,7 +28,7 @@ struct PlanJSONTests {
         }
         #expect(
             PlanComparison.differences(reviewed: plan("aa"), current: plan("bb")).map(\.line) == [
-                "reload:haproxy@hil-1: haproxy/haproxy.cfg gets another text than the reviewed one"
+                "reload:haproxy@hil-1: the content of haproxy/haproxy.cfg has changed since the review"
             ])
         #expect(PlanComparison.differences(reviewed: plan("aa"), current: plan("aa")) == [])
     }
@@ -164,13 +164,13 @@ struct PlanComparisonTests {
                 "restart:postgres-2", Scenario.member(.restart, "postgres-2"), [.broken("x")]))
         #expect(
             try differences(Scenario.rolling, now) == [
-                "pull:hil-1: was reviewed, and is no longer planned",
+                "pull:hil-1: was reviewed, but is no longer planned",
                 #"recreate:postgres-2: environment.TZ from: reviewed "", now (absent)"#,
                 #"recreate:postgres-2: environment.TZ to: reviewed "UTC", now (absent)"#,
                 #"recreate:postgres-2: image from: reviewed "ghcr.io/zalando/spilo-17:4.0-p2", now (absent)"#,
                 #"recreate:postgres-2: image to: reviewed "ghcr.io/zalando/spilo-17:4.0-p3", now (absent)"#,
                 #"switchover:postgres-1: action.to: reviewed "postgres-2", now "postgres-4""#,
-                "restart:postgres-2: is planned now, and was not reviewed",
+                "restart:postgres-2: is now planned, but was not reviewed",
             ])
     }
 
@@ -223,7 +223,7 @@ struct PlanComparisonTests {
         other.cluster = "bakery"
         #expect(
             try differences(Scenario.rolling, other) == [
-                "the reviewed plan is for shop, this one for bakery"
+                "the reviewed plan is for shop, but this plan is for bakery"
             ])
     }
 
@@ -238,7 +238,7 @@ struct PlanComparisonTests {
             ),
             (
                 #"{"format_version":"1.3","cluster":"shop"}"#,
-                "is not a whole plan: cluster or steps are missing"
+                "is not a complete plan: the field cluster or steps is missing"
             ),
             (
                 #"{"format_version":"1.0","cluster":"shop","steps":[{"id":"a"}]}"#,

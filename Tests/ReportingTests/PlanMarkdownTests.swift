@@ -51,30 +51,32 @@ struct PlanMarkdownTests {
     func alarms() throws {
         let lost = Concern(code: .noLeader, .cluster, .critical, .cluster("shop"), "nobody leads")
         let plan = Plan(
-            cluster: "shop", notes: [.advice(nil, "a word")],
+            cluster: "shop", notes: [.advice(.notInManifest, "a word")],
             concerns: [Concern(unseen: .server("hil-2"), "timed out"), lost])
         #expect(
             render(plan) == """
-                ### No changes planned. shop is down: nobody leads (and 1 more).
+                ### No changes planned. shop is down.
 
-                - **nobody leads**
-                - **hil-2 could not be checked: timed out**
+                - **`[no-leader]` nobody leads**
+                - **`[server-unreachable]` hil-2 could not be checked: timed out**
 
                 <details><summary>Notes: 1</summary>
 
-                - a word
+                - `[not-in-manifest]` a word
 
                 </details>
 
+                To look up a code in brackets, run `matriarch explain CODE`.
+
                 """)
         let page = PlanHTML.render([PlanReport(plan, in: Scenario.topology)])
-        #expect(page.contains("No changes planned. shop is down: nobody leads (and 1 more)."))
-        #expect(page.contains("<p class=\"alarm\">nobody leads"))
+        #expect(page.contains("No changes planned. shop is down."))
+        #expect(page.contains("<p class=\"alarm\">[no-leader] nobody leads"))
         var busy = Scenario.rolling
         busy.concerns = [lost]
         let part = PlanReport(busy, in: Scenario.topology)
-        #expect(render(busy).contains("\n- **nobody leads**\n"))
-        #expect(PlanHTML.render([part]).contains("<p class=\"alarm\">nobody leads"))
+        #expect(render(busy).contains("\n- **`[no-leader]` nobody leads**\n"))
+        #expect(PlanHTML.render([part]).contains("<p class=\"alarm\">[no-leader] nobody leads"))
         let json = try JSONText.value(of: PlanJSON.render([part]).utf8)
         #expect(json["summary"]?["health"]?.string == "down")
     }
@@ -91,8 +93,8 @@ struct PlanMarkdownTests {
         for text in [PlanText.render(told), PlanMarkdown.render([told]), PlanHTML.render([told])] {
             #expect(
                 text.contains(
-                    "Nothing of shop could be compared with the manifest, as no server could be checked"
-                        + "."))
+                    "shop could not be compared with the manifest, because no server could be"
+                        + " checked."))
             #expect(!text.contains("No changes") && !text.contains("matches"))
         }
     }
@@ -101,13 +103,13 @@ struct PlanMarkdownTests {
     func length() {
         let long = render(plan(steps: 3000))
         #expect(long.utf8.count <= 65_536)
-        #expect(long.contains("more; the plan's JSON has them."))
+        #expect(long.contains("more; see the JSON plan."))
         let fleet = PlanMarkdown.render(
             (0..<400).map { _ in
                 PlanReport(plan(steps: 40), in: Scenario.topology)
             })
         #expect(fleet.utf8.count <= 65_536)
-        #expect(fleet.contains("more clusters; the plan's JSON has them."))
+        #expect(fleet.contains("more clusters; see the JSON plan."))
         // Quiet clusters leave their share to the one that changes.
         let quiet = (0..<40).map { _ in PlanReport(Plan(cluster: "till"), in: Scenario.topology) }
         let busy = PlanReport(plan(steps: 200), in: Scenario.topology)

@@ -54,7 +54,7 @@ struct PlanTextTests {
         #expect(
             PlanText.render(PlanReport(plan, in: Scenario.topology)) == """
                 Notes
-                  · not compared: passwords and other secrets of 2 containers. This was planned without secrets, so apply refuses it
+                  · [planned-without-secrets] the passwords and other secrets of 2 containers were not compared. This plan was made without secrets, so apply refuses it
 
                 No changes in the compared parts of shop (3 members).
 
@@ -63,13 +63,15 @@ struct PlanTextTests {
             PlanMarkdown.render([PlanReport(plan, in: Scenario.topology)]) == """
                 ### No changes in the compared parts of shop (3 members).
 
-                not compared: passwords and other secrets of 2 containers. This was planned without secrets, so apply refuses it
+                `[planned-without-secrets]` the passwords and other secrets of 2 containers were not compared. This plan was made without secrets, so apply refuses it
 
                 """)
         plan.notes = [.withoutSecrets(notCompared: [])]
         #expect(
             PlanText.render(PlanReport(plan, in: Scenario.topology))
-                .contains("  · planned without secrets, so apply refuses this plan\n"))
+                .contains(
+                    "  · [planned-without-secrets] planned without secrets, so apply refuses this plan\n"
+                ))
     }
 
     @Test("an empty plan does not claim a match for what could not be looked at")
@@ -79,9 +81,10 @@ struct PlanTextTests {
         #expect(
             PlanText.render(PlanReport(plan, in: Scenario.topology)) == """
                 Needs attention
-                  ! hil-2 could not be checked: connection refused
+                  ! [server-unreachable] hil-2 could not be checked: connection refused
 
-                No changes planned. shop could be checked only in part: hil-2 could not be checked: connection refused.
+                No changes planned. shop could only be partly checked.
+                To look up a code in brackets, run `matriarch explain CODE`.
 
                 """)
     }
@@ -126,7 +129,8 @@ struct PlanTextTests {
             ])
         let text = PlanText.render(PlanReport(plan, in: Scenario.topology))
         #expect(
-            text.contains("  + postgres-1  on hil-1  bootstrap the cluster, then restart Postgres"))
+            text.contains(
+                "  + postgres-1  on hil-1  bootstrap the cluster, then restart PostgreSQL"))
         #expect(text.contains("  1  write compose.yaml, a, b and 2 more files on hil-1\n"))
         #expect(text.contains("Plan: 1 to add, 0 to change, 0 to remove"))
     }
@@ -157,24 +161,24 @@ struct PlanTextTests {
                 Order (steps with the same number may run in parallel)
                   1  postgres-3: remove on hil-1  (data loss)
 
-                In the way
+                Blockers
                   ! postgres-2
                       seen      PostgreSQL 17
                       expected  PostgreSQL 18
-                      do        keep the image's major version
+                      fix       keep the image's major version
 
                 Plan, partly blocked: 0 to add, 0 to change, 1 to remove · data loss expected
-                1 thing is in the way: apply refuses until it is gone.
+                1 blocker: apply refuses to run until it is resolved.
 
                 """)
         plan.blockers = []
         #expect(
             PlanText.render(PlanReport(plan, in: Scenario.topology)).hasSuffix(
                 """
-                To be accepted when applying
+                Hazards to accept when applying
                   --accept data-loss  data is deleted or replaced: postgres-3: remove on hil-1 (deletes its data, volume shop_postgres-3)
 
-                Plan: 0 to add, 0 to change, 1 to remove · data loss expected · needs --accept data-loss
+                Plan: 0 to add, 0 to change, 1 to remove · data loss expected · requires --accept data-loss
 
                 """))
     }
@@ -199,7 +203,7 @@ struct PlanTextTests {
         let colored = PlanText.render(PlanReport(plan, in: Scenario.topology), style: .colored)
         #expect(colored.contains("\u{1b}[1;31m(data loss)\u{1b}[0m"))
         #expect(colored.contains("\u{1b}[33m(write pause)\u{1b}[0m"))
-        #expect(colored.contains(" · needs --accept single-copy"))
+        #expect(colored.contains(" · requires --accept single-copy"))
     }
 
     @Test("changed lines of files must be shown in every format")
@@ -223,7 +227,7 @@ struct PlanTextTests {
         let plan = Plan(cluster: "shop", blockers: [blocker])
         #expect(
             PlanText.render(PlanReport(plan, in: Scenario.topology))
-                .contains("Plan: nothing could be planned\n1 thing is in the way"))
+                .contains("Plan: nothing could be planned\n1 blocker: "))
     }
 
     @Test("escape sequences and reordering marks of a server never reach the terminal")

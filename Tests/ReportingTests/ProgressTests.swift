@@ -39,8 +39,8 @@ struct ProgressTests {
                 "   14s  held     postgres-2: recreate on hil-1: clients waited: 1.9s",
                 " 1m01s  check    postgres-2: recreate on hil-1: starting",
                 " 1m15s  done     postgres-2: recreate on hil-1 (1m03s)",
-                " 1m20s  stop     asked to stop: running steps end, no new step starts (Ctrl-C"
-                    + " again: do not wait for them)",
+                " 1m20s  stop     interrupted: running steps will finish, and no new steps will"
+                    + " start (press Ctrl-C again to stop waiting)",
                 " 1h02m  FAILED   postgres-1: switch over to postgres-2",
                 " 1h02m  skip     postgres-1: recreate on hil-1: stopping",
             ])
@@ -60,13 +60,13 @@ struct ProgressTests {
                 """)
         #expect(
             live.handle(.stepActing("pull:hil-1"), at: .seconds(1), columns: 80) == """
-                \u{1b}[2A\r\u{1b}[J  1.0s    pull ghcr.io/zalando/spilo-17:4.0-p3 on hil-1  acting
+                \u{1b}[2A\r\u{1b}[J  1.0s    pull ghcr.io/zalando/spilo-17:4.0-p3 on hil-1  running
                   0 of 2 done, 1.0s
 
                 """)
         #expect(
             live.tick(at: .seconds(2), columns: 80) == """
-                \u{1b}[2A\r\u{1b}[J  2.0s    pull ghcr.io/zalando/spilo-17:4.0-p3 on hil-1  acting
+                \u{1b}[2A\r\u{1b}[J  2.0s    pull ghcr.io/zalando/spilo-17:4.0-p3 on hil-1  running
                   0 of 2 done, 2.0s
 
                 """)
@@ -118,8 +118,7 @@ struct ProgressTests {
                 Not done
                   postgres-1: recreate on hil-1
 
-                Next: repair the cause above, then run plan again. Steps that are done are not \
-                repeated.
+                Next: fix the cause above, then run plan again. Completed steps are not repeated.
 
                 """)
     }
@@ -151,8 +150,7 @@ struct ProgressTests {
                 Not done
                   postgres-2: recreate on hil-1: postgres-4 lags
 
-                Next: repair the cause above, then run plan again. Steps that are done are not \
-                repeated.
+                Next: fix the cause above, then run plan again. Completed steps are not repeated.
 
                 """)
     }

@@ -17,10 +17,10 @@ struct PromiseTests {
     func text() {
         #expect(
             PromiseReport.text(Self.promises, .plain) == """
-                  ok  one member leads, and all name it  postgres-1, named by 3
-                  no  disks have room                    1 GiB free on <db-1>
+                  ok  one member leads, and all name it  postgres-1, named by 3 [check-single-leader]
+                  no  disks have room                    1 GiB free on <db-1> [check-disk-space]
                       matriarch plan
-                  ?   rest works                         db-2 could not be checked
+                  ?   rest works                         db-2 could not be checked [check-service]
 
                 """)
     }

@@ -71,15 +71,15 @@ struct ReportFilesTests {
             #expect(text.contains("\n  \(path) "))
         }
         #expect(
-            text.hasPrefix("Removed: passwords, SQL statements and values of rows. Still in it: "))
-        #expect(text.contains("- SQL statements but for their first words"))
+            text.hasPrefix("Removed: passwords, SQL statements and row values. Still included: "))
+        #expect(text.contains("- SQL statements except for their first words"))
         // Whoever posts it has to know.
-        #expect(text.contains("in history.txt, some with an e-mail address\n"))
+        #expect(text.contains("some with an email address (history.txt)\n"))
         #expect(
             text.split(separator: "\n")[0].contains(
-                "people, some with an e-mail address, in history.txt"))
+                "user names, some with an email address, in history.txt"))
         let other = try self.text("contents.txt", withStatements: true)
-        #expect(other.hasPrefix("Removed: passwords. Still in it: "))
+        #expect(other.hasPrefix("Removed: passwords. Still included: "))
         #expect(!other.contains("- SQL statements"))
     }
 }

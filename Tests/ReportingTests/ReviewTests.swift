@@ -19,7 +19,7 @@ struct ReviewTests {
     func alike() throws {
         let warning = "cluster.yaml:7:9: warning: work_mem is wrong"
         for text in formats(Scenario.rolling, warnings: [warning]) {
-            #expect(text.contains("Warnings of the manifest"))
+            #expect(text.contains("Manifest warnings"))
             #expect(text.contains("work_mem is wrong") || text.contains("`work_mem` is wrong"))
             #expect(text.contains("A switchover pauses writes for a second or two."))
         }
@@ -37,7 +37,7 @@ struct ReviewTests {
         var plan = Scenario.rolling
         plan.steps[3].hazards = [.singleCopy]
         for text in formats(plan) {
-            #expect(text.contains("only one member with the data is left"))
+            #expect(text.contains("only one copy of the data remains"))
         }
         plan.blockers = [Blocker(object: "node-1", seen: "a", expected: "b", remedy: "c")]
         for text in formats(plan) { #expect(!text.contains("--accept")) }
@@ -46,10 +46,13 @@ struct ReviewTests {
     @Test("must name in one line what others made and what keeps running")
     func adopted() {
         let notes = ["app", "auth"].map { Note.adopted(ContainerAddress($0, on: "hil-1")) }
-        for text in formats(Plan(cluster: "shop", notes: notes + [.advice(nil, "pin the members")]))
+        for text in formats(
+            Plan(cluster: "shop", notes: notes + [.advice(.notInManifest, "pin the members")]))
         {
-            #expect(text.contains("did not make app on hil-1, auth on hil-1, but they match"))
-            #expect(text.contains("pin the members") && !text.contains("it keeps running"))
+            #expect(
+                text.contains(
+                    "app on hil-1, auth on hil-1 were not created by Matriarch, but they match"))
+            #expect(text.contains("pin the members") && !text.contains("it matches the manifest"))
         }
     }
 
@@ -105,7 +108,7 @@ struct ReviewTests {
         #expect(
             PlanComparison.Difference.otherLeader(reviewed: "postgres-3", current: "postgres-1")
                 .line
-                == "postgres-1 leads now; postgres-3 led when this was reviewed")
+                == "the leader is now postgres-1, but was postgres-3 when the plan was reviewed")
     }
 }
 

@@ -56,9 +56,9 @@ struct ShownCodesTests {
 
     @Test(
         "a saved plan without codes, or with unknown ones, still reads",
-        arguments: [("\"code\":", "\"other\":"), ("server-unreachable", "from-a-later-version")])
-    func otherVersions(old: String, new: String) throws {
-        let report = try saved { $0.replacing(old, with: new) }
+        arguments: ["", #""code": "from-a-later-version","#])
+    func otherVersions(field: String) throws {
+        let report = try saved { $0.replacing(#""code": "server-unreachable","#, with: field) }
         #expect(report.blockers.map(\.code) == [nil])
         #expect(report.alarms.map(\.line) == ["hil-1 could not be checked: no route to host"])
     }

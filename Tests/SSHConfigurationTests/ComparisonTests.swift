@@ -309,8 +309,8 @@ struct ComparisonTests {
             ),
             ("Match host", "config:1: Match host needs a value"),
             ("Match all user x", "config:1: \"all\" must stand alone in Match"),
-            ("HostName %x", "config:1: HostName \"%x\": %x is not known here"),
-            ("UserKnownHostsFile ~/%x", "config:1: \"~/%x\": %x is not known here"),
+            ("HostName %x", "config:1: HostName \"%x\": %x is not supported here"),
+            ("UserKnownHostsFile ~/%x", "config:1: \"~/%x\": %x is not supported here"),
             (
                 "UserKnownHostsFile ${NOT_SET_ANYWHERE}",
                 "config:1: \"${NOT_SET_ANYWHERE}\": the environment variable NOT_SET_ANYWHERE is not set"

@@ -47,7 +47,7 @@ struct RouteTests {
         }
         #expect(
             failure?.description
-                == "ProxyJump: a is behind more than 8 jump hosts, or they jump in a circle: "
+                == "ProxyJump: a is behind more than 8 jump hosts, or the jump hosts form a loop: "
                 + "a via b via a via b …")
     }
 
@@ -104,7 +104,7 @@ struct RouteTests {
         #expect(settings.user == "joe" && settings.port == 23)
         #expect(
             settings.notes.map(\.description) == [
-                "config:1: Match does not know \"weather\", so its block is skipped",
+                "config:1: the Match criterion \"weather\" is unknown, so its block is skipped",
                 "config:3: Match version is not supported, so its block is skipped",
                 "config:5: Match command is not supported, so its block is skipped",
             ])
@@ -180,7 +180,7 @@ struct RouteTests {
         let failure = #expect(throws: ConfigurationFailure.self) {
             try configuration.settings(for: Destination(host: "h"))
         }
-        #expect(failure?.description == "again:1: more than 16 files include each other")
+        #expect(failure?.description == "again:1: Include is nested more than 16 levels deep")
     }
 
     @Test("paths may name the jump host")
@@ -219,7 +219,7 @@ struct RouteTests {
             failure?.description == """
                 config:1: Port must be 1 to 65535, found "x"
                 config:2: IdentitiesOnly must be yes or no, found "x"
-                config:3: "~eve/key": the home directory of user eve is not looked up; write it out
+                config:3: "~eve/key": the home directory of user eve is not expanded; use the full path
                 """)
     }
 }

@@ -68,6 +68,6 @@ struct SSHCertificateTests {
                 "is marked @revoked") == true)
         #expect(
             try refusal(good) { $0[$0.count - 1] ^= 1 }
-                == "its signature is wrong, or made in an unsafe way")
+                == "its signature is invalid or uses an insecure algorithm")
     }
 }
