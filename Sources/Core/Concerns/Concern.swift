@@ -129,6 +129,13 @@ package struct Concern: Hashable, Sendable {
         return kind == .unseen ? nil : concern
     }
 
+    /// The same concern in other words.
+    func with(text: String) -> Concern {
+        var concern = self
+        (concern.own, concern.quote) = (text, "")
+        return concern
+    }
+
     func redacted(by redactor: Redactor) -> Concern {
         var concern = quoteRedacted(by: redactor)
         (concern.own, concern.remedy) = (redactor.redact(own), remedy.map(redactor.redact))

@@ -78,12 +78,7 @@ extension Concern {
         return other.replacing(": \(detail)", with: "").replacing(" (\(detail))", with: "")
     }
 
-    fileprivate var withoutDetail: Concern {
-        var short = Concern(
-            code: code, kind, level, object, omittingDetail(from: text), remedy: remedy)
-        short.isSeenTo = isSeenTo
-        return short
-    }
+    fileprivate var withoutDetail: Concern { with(text: omittingDetail(from: text)) }
 }
 
 extension Plan {

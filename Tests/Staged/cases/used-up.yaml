@@ -14,7 +14,7 @@ world:
   applied: cluster.yaml
   docker: { activity: { postgres-1: '{"connections": {"open": 97, "allowed": 97}}' } }
 run: matriarch verify cluster.yaml
-has: no +connections are available +postgres-1 is refusing clients
+has: no +connections are available +postgres-1 has no connections left
 exit: 1
 ---
 right: An old transaction is no fault yet, and wakes nobody.
