@@ -33,9 +33,10 @@ struct AccessRulesTests {
     @Test("HAProxy on the leader's own server comes from docker's network")
     func proxies() throws {
         let words = Note.advice(
-            nil,
-            "pg_hba has no rule for docker's network on node-1, which has 10.212.129.5. Postgres refuses"
-                + " whoever comes through the HAProxy on the leader's own server. Add a rule such as: host"
+            .hbaBlocksHaproxy,
+            "pg_hba has no rule for docker's network on node-1, which includes"
+                + " 10.212.129.5. PostgreSQL refuses connections that come through the"
+                + " HAProxy on the leader's own server. Add a rule such as: host"
                 + " all all samenet scram-sha-256")
         #expect(try world(Self.ordinary).plan().notes == [words])
         for rule in [
@@ -56,9 +57,12 @@ struct AccessRulesTests {
                 Blocker(
                     object: "postgres-1, postgres-4",
                     seen:
-                        "pg_hba has no rule for docker's network on node-1, which has 10.212.129.5",
-                    expected: "that they can replicate from each other, on the same server",
-                    remedy: "Add the rule: host replication standby samenet scram-sha-256")
+                        "pg_hba has no rule for docker's network on node-1, which includes"
+                        + " 10.212.129.5",
+                    expected:
+                        "a rule that lets members on the same server replicate from each other",
+                    remedy: "Add the rule: host replication standby samenet scram-sha-256",
+                    code: .hbaBlocksReplication)
             ])
         let rules = Self.ordinary + ["host replication,all all samenet scram-sha-256"]
         #expect(try world(rules, replicas: 3).plan().blockers == [])

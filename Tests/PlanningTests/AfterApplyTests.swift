@@ -16,7 +16,9 @@ struct AfterApplyTests {
         #expect(plan.steps == [])
         #expect(
             plan.notes == [
-                .advice(nil, "postgres-3 is the preferred leader. The next apply gives it the lead")
+                .advice(
+                    .preferredLeaderPending,
+                    "postgres-3 is the preferred leader. The next apply switches over to it")
             ])
     }
 }

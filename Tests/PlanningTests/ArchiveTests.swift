@@ -46,10 +46,10 @@ import Testing
         let world = try world(answer())
         #expect(
             try check(.stillBroken("postgres-3"), world)
-                == .wait("postgres-3 replays the WAL archive"))
+                == .wait("postgres-3 is replaying WAL from the archive"))
         #expect(
             try check(.othersStreaming(besides: "postgres-2", maxLag: lag), world)
-                == .wait("postgres-3 replays the WAL archive and does not stream yet"))
+                == .wait("postgres-3 is replaying the WAL archive and is not streaming yet"))
     }
 
     /// It was restarted and wiped again and again, and every other change waited for it.

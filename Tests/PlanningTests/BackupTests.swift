@@ -89,7 +89,7 @@ struct BackupTests {
         world.secrets.values[key] = Secret("twenty characters it")
         #expect(try world.plan().blockers == [])
         world.secrets.values[key] = Secret("nineteen characters")
-        let seen = "the secret backup-key has fewer than 20 bytes"
+        let seen = "the encryption secret backup-key is shorter than 20 bytes"
         #expect(try world.plan().blockers.map(\.seen) == [seen])
 
         try world.observeConverged()
@@ -99,8 +99,9 @@ struct BackupTests {
         #expect(plan.steps == [] && plan.blockers == [])
         #expect(
             plan.notes.map(\.description) == [
-                "\(seen), so whoever reads the store can find it by trying. Take a long random one, make a"
-                    + " backup right after, and keep the old one for the older backups"
+                "\(seen), so anyone who can read the bucket could guess it by brute"
+                    + " force. Replace it with a long random secret, create a backup immediately"
+                    + " afterwards, and keep the old secret for the older backups"
             ])
         world.secrets.values[key] = Secret("another short one")
         #expect(try world.plan().blockers.map(\.seen) == [seen])
@@ -158,7 +159,7 @@ struct BackupTests {
             _ = try RestoredCopy(in: look)
         }
         let facts = try health { ($0.store, $0.isListed) = (nil, false) }.facts
-        #expect(facts == ["the store has not answered yet; look again in a minute"])
+        #expect(facts == ["the object storage has not responded yet; check again in a minute"])
     }
 
     @Test("promises must hold only for what was seen, and say what to do where they do not")
@@ -171,8 +172,9 @@ struct BackupTests {
         }
         #expect(
             try verdicts(BackupAnswer()) == [
-                "holds: none waits longer",
-                "holds: made 60 minutes ago, 3.0 GiB; one can go back 60 minutes",
+                "holds: no WAL file is overdue",
+                "holds: created 60 minutes ago, 3.0 GiB; point-in-time recovery reaches"
+                    + " back 60 minutes",
                 "holds: restored 30 minutes ago in 4m10s; 12 s of data would have been lost",
             ])
         #expect(
@@ -194,7 +196,7 @@ struct BackupTests {
         #expect(
             text.contains(
                 """
-                backups     made 60 minutes ago, 3.0 GiB; one can go back 60 minutes
+                backups     created 60 minutes ago, 3.0 GiB; point-in-time recovery reaches back 60 minutes
                             restored 30 minutes ago in 4m10s; 12 s of data would have been lost
 
                 """))
@@ -292,12 +294,13 @@ struct BackupTests {
         let report = #"{"logins":{"disabled":["temp"],"unchanged":["app","bi"]}}"#
         #expect(
             try CurrentLogins.sentences(Array(report.utf8)) == [
-                "these roles are in the restored data, but could not log in to the cluster before the restore,"
-                    + " so their login is disabled: temp. To enable one: ALTER ROLE … LOGIN, and set a new"
-                    + " password",
-                "these roles can log in with the passwords of the backup, because their current state is not"
-                    + " known: app, bi. The next apply sets the passwords of declared roles. Check the others:"
-                    + " drop them, or set new passwords",
+                "login is disabled for these restored roles, because they could not log"
+                    + " in to the cluster before the restore: temp. To enable a role, run ALTER"
+                    + " ROLE … LOGIN and set a new password",
+                "these roles can log in with their passwords from the backup, because"
+                    + " their current state is unknown: app, bi. The next apply sets the"
+                    + " passwords of declared roles. Review the other roles: drop them, or set"
+                    + " new passwords",
             ])
     }
 
@@ -352,7 +355,7 @@ struct BackupTests {
         try world.observed.tellOfBackups(#"{"problem":"no space left"}"#, on: "node-1")
         #expect(
             try world.plan(for: goal).blockers.map(\.seen)
-                == ["it leads, and does not say what data it has: no space left"])
+                == ["the leader did not report which data it has: no space left"])
     }
 
     @Test(
@@ -403,15 +406,16 @@ struct BackupTests {
         #expect(second.status == 1)
         #expect(
             second.errors == """
-                there is a copy called restored already. To remove it: matriarch restore … --remove \
-                restored. Or give this one another name by --as
+                a copy named restored already exists. Remove it with matriarch restore … --remove \
+                restored, or choose another name with --as
 
                 """)
         let proof = try run(copy.prove())
         #expect(proof.status == 1)
         #expect(
             proof.errors
-                == "a proof runs already on \(copy.node); its result will be in matriarch status\n")
+                == "a restore test is already running on \(copy.node); matriarch status will"
+                + " show its result\n")
 
         let refused = CommandResult(
             status: .exited(125), output: [],

@@ -14,7 +14,7 @@ struct CalmTests {
             origin: PlanOrigin(
                 madeAt: "2026-12-22T10:00:00Z", commit: nil, isOffline: true, knowsPostgres: false))
         #expect(plan.json["summary"]?["verdict"] == nil)
-        #expect(PlanText.render(plan).contains("(Postgres itself was not asked)"))
+        #expect(PlanText.render(plan).contains("(PostgreSQL itself was not queried)"))
         #expect(look.plan.isEmpty)
     }
 

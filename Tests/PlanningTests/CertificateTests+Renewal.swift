@@ -145,10 +145,13 @@ extension CertificateTests {
             try start().blockers == [
                 Blocker(
                     object: "node-2",
-                    seen: "the certificate of node-2 ended at 1970-04-01T01:46:40Z",
+                    seen: "the certificate of node-2 expired at 1970-04-01T01:46:40Z",
                     expected: "a valid certificate before its containers start",
                     remedy:
-                        "Provide the secret authority of the CA that signed it, and run this command again: it renews the certificate first. If that secret is lost, see \"Change the authority\" in docs/network.md."
+                        "Provide the secret authority of the CA that signed the certificate, and run this"
+                        + " command again: it renews the certificate first. If that secret is lost,"
+                        + " rotate the CA as described in docs/network.md.",
+                    code: .certificateBlocksStart
                 )
             ])
         let look = try renewal(world, including: ["node-2"])
@@ -191,7 +194,8 @@ extension CertificateTests {
         var world = try world()
         world.secrets.values["authority"] = Secret("passwordpasswordpasswordpassword")
         let weak =
-            "the secret authority is easy to guess: it repeats itself, counts upwards or has few different characters"
+            "the secret authority is easy to guess: it is repetitive, is an ascending"
+            + " sequence or has too few distinct characters"
         let look = try plan(world)
         #expect(look.plan.blockers.map(\.seen) == [weak] && tasks(look).isEmpty)
         for node in world.desired.nodes.map(\.name) {
@@ -204,8 +208,10 @@ extension CertificateTests {
         #expect(again.plan.blockers == [] && tasks(again).count == 3)
         #expect(
             again.plan.notes.map(\.line).filter { $0.holds(weak) } == [
-                weak
-                    + ", and any client can test guesses against a certificate. Replace it with one from openssl rand -hex 24: see \"Change the authority\" in docs/network.md"
+                "[ca-secret-weak] " + weak
+                    + ", and any client can test guesses against a certificate. Replace it with"
+                    + " a secret from openssl rand -hex 24, which rotates the CA: see"
+                    + " docs/network.md"
             ])
         for text in ["abcdefghijklmnopqrstuvwxyz012345", "01101001100101101000011101011110"] {
             #expect(Authority.isPatterned(Array(text.utf8)))

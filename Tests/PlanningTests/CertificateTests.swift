@@ -189,7 +189,8 @@ struct CertificateTests {
         world.change("node-1") { (shown: inout ObservedNode) in shown.clock? += 400 * 86_400 }
         #expect(
             throws: MissingFact(
-                "the clock of node-1 differs from the others by a day or more: set it, then try again"
+                "the clock of node-1 differs from the other servers' clocks by a day or"
+                    + " more: correct it, then try again"
             )
         ) { try world.observed.giveCertificatesAndRules(by: look) }
     }
@@ -222,48 +223,60 @@ struct CertificateTests {
             do { _ = try plan(world) } catch { return "\(error)" }
             return nil
         }
-        let advice = "expected a long one of its own, such as from openssl rand -hex 24"
+        let advice = "expected a long, unique secret, such as from openssl rand -hex 24"
         #expect(
             try problem("managed", ["authority": "short"])
-                == "the secret authority has less than 32 bytes; \(advice)")
+                == "the secret authority is shorter than 32 bytes; \(advice)")
         #expect(
             try problem("managed", ["authority": "s3cret-super"])
-                == "the secret authority is the same as superuser, which the servers know; \(advice)"
+                == "the secret authority has the same value as superuser, which is sent to"
+                + " the servers; \(advice)"
         )
         #expect(
             try problem("managed", ["superuser": "key=s3cret-of-the-authority-0123456789"])
-                == "the secret superuser contains the secret authority, which must never reach a server; expected a value of its own"
+                == "the secret superuser contains the secret authority, which must never"
+                + " reach a server; expected an unrelated value"
         )
         #expect(
             try problem(Self.own, ["web": OwnAuthority("of a test").key])
-                == "the secret web contains the CA's private key ca-key, which must never reach a server; expected a value of its own"
+                == "the secret web contains the CA's private key ca-key, which must never"
+                + " reach a server; expected an unrelated value"
         )
         let (root, leaf) = (OwnAuthority("root"), OwnAuthority("leaf", maySign: false))
         let below = OwnAuthority("below", below: root)
         let cases = [
             (
                 root.pem, root.pem,
-                "the secret ca-key is not the authority's key; expected an RSA or ECDSA key in PEM, without a passphrase"
+                "the secret ca-key is not a usable CA key; expected an RSA or ECDSA"
+                    + " private key in PEM format, without a passphrase"
             ),
-            (root.key, "text", "ca.pem has no certificate; expected the authority's, in PEM"),
+            (
+                root.key, "text",
+                "ca.pem contains no certificate; expected the CA's certificate in PEM format"
+            ),
             (
                 root.key, below.pem,
-                "ca.pem does not begin with the certificate of the key ca-key; expected both of one authority"
+                "ca.pem does not start with the certificate for the key ca-key; expected"
+                    + " a certificate and a key of the same CA"
             ),
             (
                 leaf.key, leaf.pem,
-                "ca.pem may not sign other certificates; expected one with basicConstraints CA:TRUE"
+                "ca.pem is not a CA certificate; expected a certificate with basicConstraints CA:TRUE"
             ),
             (
                 below.key, below.pem.replacing(root.pem, with: ""),
-                "ca.pem lacks who has signed it; expected each certificate above it, up to the root"
+                "ca.pem has an incomplete certificate chain; expected every issuer"
+                    + " certificate up to the root"
             ),
         ]
         // What `openssl req -x509` makes by itself: the first member never came up.
         let lax = OwnAuthority("lax", usage: "serverAuth,clientAuth")
         #expect(
             try problem(Self.own, ["ca-key": lax.key, TLS.certificateSecret: lax.pem])
-                == "ca.pem would be refused by the members (CA cert does not include key usage extension); expected an authority for servers and clients of any name, with a critical basicConstraints and keyUsage keyCertSign"
+                == "ca.pem would be rejected by the members (CA cert does not include key"
+                + " usage extension); expected a CA that can sign server and client"
+                + " certificates for any name, with critical basicConstraints and keyUsage"
+                + " keyCertSign"
         )
         for (key, pem, text) in cases {
             #expect(try problem(Self.own, ["ca-key": key, TLS.certificateSecret: pem]) == text)

@@ -46,7 +46,8 @@ struct ClaimsTests {
             #expect(removal.hazards == [.adopt])
             #expect(
                 removal.causes == [
-                    .topology("only web-1 knows of it: is that server compromised?")
+                    .topology(
+                        "only web-1 reports this member; check whether that server is compromised")
                 ])
         }
     }
@@ -66,10 +67,10 @@ struct ClaimsTests {
                     object: "postgres-0",
                     seen: "it has a container on web-1, which is not in postgres.nodes",
                     expected: "members on node-1, node-2, node-3 only",
-                    remedy: "To keep it there, add web-1 to postgres.nodes. To move it, also add"
-                        + " web-1, pin a new member to another node, apply, and then remove web-1"
-                        + " again. If you do not know who made this container, web-1 may be"
-                        + " compromised: check that first.")
+                    remedy: "To keep the member there, add web-1 to postgres.nodes. To move it, add"
+                        + " web-1 as well, pin a new member to another node, apply, and then remove"
+                        + " web-1 again. If you do not know who created this container, first check"
+                        + " whether web-1 is compromised.", code: .memberOutsideNodes)
             ])
         #expect(
             proposal.topology.members.map(\.name) == ["postgres-1", "postgres-2", "postgres-3"])
@@ -128,13 +129,16 @@ struct ClaimsTests {
         #expect(
             proposal.plan.blockers == [
                 Blocker(
-                    object: "postgres-3", seen: "node-1 and node-3 both have a container of it",
+                    object: "postgres-3",
+                    seen: "node-1 and node-3 both have a container for this member",
                     expected: "one server for each member",
                     remedy:
-                        "Stop neither: for Patroni they are two members. Write under postgres.members:"
+                        "Do not stop either container: Patroni treats them as separate members."
+                        + " Declare them under postgres.members:"
                         + " postgres-3-1: { node: node-1, service: postgres-3 }, postgres-3: { node:"
-                        + " node-3, service: postgres-3 }. If you do not know who made one of them,"
-                        + " its server may be compromised: check that first.")
+                        + " node-3, service: postgres-3 }. If you do not know who created one of"
+                        + " the containers, first check whether its server is compromised.",
+                    code: .duplicateMember)
             ])
         // Its data stayed where it is, and /etc of node-3 was mounted instead.
         let spec = proposal.blueprint.spec(ContainerAddress("postgres-3", on: "node-3"))
@@ -150,18 +154,20 @@ struct ClaimsTests {
         world.change(container: "postgres-3", on: "node-1") { $0.hostname = "pg-4" }
         #expect(
             try world.plan().blockers.map(\.remedy) == [
-                "Stop neither: for Patroni they are two members. Write under postgres.members: pg-4:"
+                "Do not stop either container: Patroni treats them as separate members."
+                    + " Declare them under postgres.members: pg-4:"
                     + " { node: node-1, service: postgres-3 }, postgres-3: { node: node-3, service:"
-                    + " postgres-3 }. If you do not know who made one of them, its server may be"
-                    + " compromised: check that first."
+                    + " postgres-3 }. If you do not know who created one of the containers,"
+                    + " first check whether its server is compromised."
             ])
         // What does not run serves nobody.
         world.change(container: "postgres-3", on: "node-1") { $0.state = .exited }
         #expect(
             try world.plan().blockers.map(\.remedy) == [
-                "The one on node-1 does not run. If it is not needed, remove it there (docker rm"
-                    + " id-claimed; its volume stays). If you do not know who made one of them, its"
-                    + " server may be compromised: check that first."
+                "The container on node-1 is not running. If it is not needed, remove it"
+                    + " on that server with docker rm id-claimed, which keeps its volume. If you"
+                    + " do not know who created one of the containers, first check whether its"
+                    + " server is compromised."
             ])
     }
 
@@ -190,7 +196,8 @@ struct ClaimsTests {
         world.change("web-1") { $0.containers.append(claimed("postgres-3", .volume("x"))) }
         #expect(
             try world.plan().blockers.first?.seen
-                == "web-1 has a container of it, and others list it on node-3, which could not be"
+                == "web-1 has a container for this member, but other servers list the member"
+                + " on node-3, which could not be"
                 + " checked")
     }
 
@@ -231,7 +238,7 @@ struct ClaimsTests {
         }
         #expect(
             try world.plan().blockers.map(\.seen) == [
-                "etcd-1 and etcd-3 list different members of etcd"
+                "etcd-1 and etcd-3 report different etcd member lists"
             ])
         // With nobody to contradict it, a person is asked before etcd-2's data is deleted.
         world.stopEtcd(3)

@@ -44,7 +44,7 @@ import Testing
         for step in steps {
             let refused = verdicts(step, topology, runs).contains {
                 if case .refused(let reason) = $0 {
-                    reason.contains("someone else made") && reason.contains("Run plan again")
+                    reason.contains("someone else created") && reason.contains("Run plan again")
                 } else {
                     false
                 }

@@ -92,8 +92,9 @@ struct ControllerRenewalTests {
     func warnings() throws {
         let watched = try cluster(day: 61)
         let rows = [
-            ("never", "it applies nothing to this cluster"), ("{}", "repairs need an approval"),
-            ("{ repair: now }", "it has no usable secret of the CA"),
+            ("never", "it does not apply changes to this cluster"),
+            ("{}", "repairs need an approval"),
+            ("{ repair: now }", "the CA's secret is missing or unusable"),
         ]
         for (apply, cause) in rows {
             #expect(

@@ -187,8 +187,8 @@ struct DataCopyTests {
         rest.commits = 2
         #expect(
             try copies(world, ["postgres-2": rest]).loss
-                == "postgres-2 may have rows that postgres-1 lacks, and these would be lost;"
-                + " matriarch recover keeps them")
+                == "postgres-2 may have rows that postgres-1 lacks, and those rows would be"
+                + " lost; matriarch recover preserves them")
     }
 
     @Test("data is kept aside where it has, or may have, transactions that the kept one lacks")

@@ -17,17 +17,17 @@ import Testing
         }
         // One that fails again and again runs for moments, too.
         start(14)
-        #expect(verdict() == .wait("the container of \(address) runs again"))
+        #expect(verdict() == .wait("the container of \(address) is running again"))
         // It was waited for until the step's limit.
         start(15)
         #expect(
             verdict()
                 == .refused(
-                    "etcd-2 runs again and answers, so it was not changed. Run plan again"
+                    "etcd-2 is running and answering again, so it was not changed. Run plan again"
                 ))
         let answer = world.observed.etcd["etcd-2"]
         world.observed.etcd["etcd-2"] = .unreachable("refused")
-        #expect(verdict() == .wait("the container of \(address) runs again"))
+        #expect(verdict() == .wait("the container of \(address) is running again"))
         world.observed.etcd["etcd-2"] = answer
         for state in [ContainerState.exited, .restarting, .created, .dead] {
             world.change(container: "etcd-2", on: "node-2") { $0.state = state }

@@ -51,7 +51,8 @@ struct EtcdRoomTests {
             #expect(plan.steps == [])
             #expect(
                 plan.concerns.first { $0.kind == .etcdSpace }?.remedy
-                    == "all of that is in use: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment,"
+                    == "the space is in use and cannot be reclaimed: raise"
+                    + " ETCD_QUOTA_BACKEND_BYTES in etcd.environment,"
                     + " and apply")
             // A full one takes no change before it was made to take writes.
             world.desired.etcd.environment["ETCD_QUOTA_BACKEND_BYTES"] = "4294967296"

@@ -78,8 +78,8 @@ import Testing
         #expect(
             try verdict(rule, world)
                 == .wait(
-                    "etcd has a leader, but without etcd-1 only 0 of 3 voters answer that they"
-                        + " follow it"))
+                    "etcd has a leader, but without etcd-1 only 0 of 3 voting members report"
+                        + " that they follow that leader"))
         // A learner knows the leader and no list.
         world.observed.etcd["etcd-1"] = .known(
             ObservedEtcd(
@@ -120,13 +120,13 @@ import Testing
         }
         #expect(
             try full.plan().alarms.map(\.text).contains(
-                "etcd-2 has a full database, and takes no writes"))
+                "etcd-2 has a full database and rejects writes"))
         world.observed.etcd["etcd-2"] = .unreachable("silent")
         #expect(
             try verdict(rule, world)
                 == .wait(
-                    "etcd has a leader, but without etcd-1 only 1 of 3 voters answer that they"
-                        + " follow it"))
+                    "etcd has a leader, but without etcd-1 only 1 of 3 voting members report"
+                        + " that they follow that leader"))
     }
 
     @Test("of two voters with one dead nothing may go: there is no quorum")
@@ -135,7 +135,7 @@ import Testing
         world.observed.etcd["etcd-2"] = .unreachable("refused")
         #expect(
             try verdict(.etcdHealthy(besides: ["etcd-2"]), world)
-                == .wait("only 1 of 2 etcd voters are healthy"))
+                == .wait("only 1 of 2 voting etcd members are healthy"))
     }
 
     /// Found by the simulation: one that had missed a question was removed as dead beside a dead one.
@@ -145,7 +145,7 @@ import Testing
         world.observed.etcd["etcd-3"] = .unreachable("refused")
         #expect(
             try verdict(.etcdHealthy(besides: ["etcd-2", "etcd-3"]), world)
-                == .wait("without etcd-2, etcd-3 only 1 of 3 etcd voters would be healthy"))
+                == .wait("without etcd-2, etcd-3 only 1 of 3 voting etcd members would be healthy"))
         #expect(try verdict(.etcdHealthy(besides: ["etcd-3"]), world) == .holds)
     }
 
@@ -161,10 +161,12 @@ import Testing
         world.observed.etcd["etcd"] = world.observed.etcd.removeValue(forKey: "etcd-1")
         let blockers = [
             Blocker(
-                object: "etcd", seen: "it is the service of etcd-1 on node-1",
-                expected: "the members with their service in the manifest",
-                remedy: "All of them belong to the cluster, and none has to be stopped. Write under"
-                    + " etcd.members: etcd-1: { node: node-1, service: etcd }")
+                object: "etcd", seen: "this compose service runs the member etcd-1 on node-1",
+                expected: "the manifest to declare each member with its service name",
+                remedy: "These members belong to the cluster and do not need to be stopped."
+                    + " Declare them under"
+                    + " etcd.members: etcd-1: { node: node-1, service: etcd }",
+                code: .serviceNameMismatch)
         ]
         #expect(try world.plan().blockers == blockers)
         // Also where etcd does not answer.

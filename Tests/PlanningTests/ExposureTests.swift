@@ -43,10 +43,12 @@ extension World {
         #expect(
             plan.notes == [
                 .advice(
-                    nil,
-                    "open to everyone, so anybody can take over or delete the cluster: etcd-1,"
-                        + " etcd-2, etcd-3, postgres-1, postgres-2, postgres-3; readable by"
-                        + " everyone: haproxy. To close these ports: --accept close-ports, which"
+                    .portsExposed,
+                    "open on all addresses without a password, so anyone can take over or"
+                        + " delete the cluster: etcd-1,"
+                        + " etcd-2, etcd-3, postgres-1, postgres-2, postgres-3; readable by anyone"
+                        + " who can reach the server: haproxy. To close these ports, apply with"
+                        + " --accept close-ports, which"
                         + " recreates their containers one at a time")
             ])
     }
@@ -148,10 +150,12 @@ extension World {
         #expect(
             plan.notes == [
                 .advice(
-                    nil,
-                    "whoever reaches these may connect without TLS: haproxy, postgres-1,"
-                        + " postgres-2, postgres-3. To let only private networks do so: --accept"
-                        + " close-ports. To keep it: write ALLOW_NOSSL: true under"
+                    .plaintextAllowed,
+                    "any client that can reach these services may connect without TLS:"
+                        + " haproxy, postgres-1,"
+                        + " postgres-2, postgres-3. To allow that only from private networks, apply"
+                        + " with --accept close-ports. To keep the current behavior, set"
+                        + " ALLOW_NOSSL: true under"
                         + " postgres.environment")
             ])
         // A new image does not change it by the way, and neither does a member that was lost.
@@ -254,13 +258,14 @@ extension World {
         #expect(
             plan.blockers.first
                 == Blocker(
-                    object: "etcd-1", seen: "etcd lists it at http://10.0.0.11:2380",
-                    expected: "http://192.168.0.1:2380, which will be its address",
+                    object: "etcd-1", seen: "its peer URL in etcd is http://10.0.0.11:2380",
+                    expected: "http://192.168.0.1:2380, its address after this change",
                     remedy:
-                        "Tell etcd the new address while the old one still answers. Run on node-1:"
+                        "Update the peer URL in etcd while the old address still answers. Run on"
+                        + " node-1:"
                         + " cd /opt/crm && docker compose -p crm exec etcd-1 etcdctl member update"
-                        + " 1 --peer-urls=http://192.168.0.1:2380. Do so for each member, then try"
-                        + " again."
+                        + " 1 --peer-urls=http://192.168.0.1:2380. Repeat this for each member,"
+                        + " then try again.", code: .etcdPeerAddressChanged
                 ))
     }
 
@@ -335,7 +340,7 @@ struct ClosedPortTests {
         #expect(look.closedPorts(found, of: places)?.verdict == .unknown)
         #expect(
             look.closedPorts(found, of: places)?.measured
-                == "node-3 could not try: exit status 1: bash is missing")
+                == "node-3 could not run the check: exit status 1: bash is missing")
         found["node-2"] = .known([Endpoint("203.0.113.1", 2379)])
         #expect(look.closedPorts(found, of: places)?.measured == "203.0.113.1:2379 is open")
     }

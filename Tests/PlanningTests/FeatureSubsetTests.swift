@@ -102,9 +102,10 @@ private struct Walk {
         switch feature {
         case .tls:
             return try expectRefusal(
-                of: feature, ["it has certificates, and the manifest has no tls"])
+                of: feature, ["this container uses TLS, but the manifest has no tls block"])
         case .roles:
-            let seen = "its from and tls would end while it may still log in"
+            let seen =
+                "the role's from and tls restrictions would be removed while it can still log in"
             try expectRefusal(of: feature, [seen, seen])
             try change(
                 "disable roles",

@@ -101,17 +101,17 @@ import Testing
         let blockers = try world.plan().blockers
         #expect(
             blockers.map(\.seen) == [
-                "node-1 has data of an earlier member in /srv/postgres/crm_postgres-1",
-                "node-2 has data of an earlier member in /srv/wal/crm_postgres-2.wal",
+                "node-1 has data from an earlier member in /srv/postgres/crm_postgres-1",
+                "node-2 has data from an earlier member in /srv/wal/crm_postgres-2.wal",
             ])
-        #expect(blockers.last?.remedy.contains("Remove its docker volume") == true)
+        #expect(blockers.last?.remedy.contains("Remove the earlier member's docker volume") == true)
         world.change("node-3") { $0.disks?["/srv/wal"]?.filled = ["crm_postgres-9.wal.deleted"] }
         #expect(
             try world.plan().notes.contains(
                 .advice(
-                    nil,
-                    "node-3: /srv/wal/crm_postgres-9.wal.deleted is left of a removed member:"
-                        + " delete it")))
+                    .leftoverData,
+                    "node-3: /srv/wal/crm_postgres-9.wal.deleted is left over from a removed"
+                        + " member. Delete it manually")))
     }
 
     @Test("a member that runs must stay where it is, whatever the manifest says of disks later")
@@ -121,7 +121,8 @@ import Testing
         let plan = try world.plan()
         #expect(plan.steps.isEmpty && plan.blockers.isEmpty)
         #expect(
-            plan.notes.map { "\($0)" }.filter { $0.contains("is for new members only") }.count == 3)
+            plan.notes.map { "\($0)" }.filter { $0.contains("applies to new members only") }.count
+                == 3)
 
         var other = World.three(adjust: Self.withDisks)
         for node in other.desired.nodes.map(\.name) { other.change(node) { $0.disks = Self.disks } }
@@ -150,15 +151,15 @@ import Testing
         let stopped = try other.plan()
         #expect(
             stopped.notes.map { "\($0)" } == [
-                "postgres-2 on node-2: its data was in /srv/postgres/crm_postgres-2, where nothing is"
-                    + " now: is its disk mounted?",
-                "postgres-2 on node-2: its data was in /srv/wal/crm_postgres-2.wal, where nothing is"
-                    + " now: is its disk mounted?",
+                "postgres-2 on node-2: its data directory /srv/postgres/crm_postgres-2 is"
+                    + " now empty or missing. Check that the disk is mounted",
+                "postgres-2 on node-2: its data directory /srv/wal/crm_postgres-2.wal is"
+                    + " now empty or missing. Check that the disk is mounted",
             ])
         #expect(
             stopped.alarms.map(\.text) == [
-                "postgres-1 does not run: its container is exited",
-                "postgres-2 does not run: its container is exited",
+                "postgres-1 is not running: its container has exited",
+                "postgres-2 is not running: its container has exited",
             ])
         other.desired.postgres.dataPath = nil
         other.desired.postgres.walPath = nil
@@ -256,7 +257,7 @@ import Testing
 
         // Those that an older version made do not, and are told of.
         func greed(_ world: World) throws -> [String] {
-            try world.plan().notes.map { "\($0)" }.filter { $0.contains("take a quarter") }
+            try world.plan().notes.map { "\($0)" }.filter { $0.contains("use a quarter") }
         }
         #expect(try greed(made).isEmpty)
         for member in ["postgres-1", "postgres-2", "postgres-3"] {

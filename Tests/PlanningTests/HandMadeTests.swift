@@ -29,8 +29,8 @@ import Testing
         world.change(container: "etcd-2", on: "node-2") { $0.environment["ETCD_DATA_DIR"] = nil }
         #expect(
             try seen(world) == [
-                "etcd-2 on node-2: has its data in the image's own directory, which is not a mount;"
-                    + " it has certs:/certs, etcd-old:/var/lib/etcd"
+                "etcd-2 on node-2: has its data in the image's default directory, which is not a mount;"
+                    + " it mounts certs:/certs, etcd-old:/var/lib/etcd"
             ])
     }
 
@@ -50,8 +50,8 @@ import Testing
                 Blocker(
                     object: "crm", seen: "its containers are on the network crm_back",
                     expected: "the network crm_default",
-                    remedy: "Write project: { name: crm, network: crm_back } in the manifest. That"
-                        + " restarts nothing.")
+                    remedy: "Set project: { name: crm, network: crm_back } in the manifest. This"
+                        + " change does not restart anything.", code: .projectNetworkMismatch)
             ])
         world.desired.project.givenNetwork = "crm_back"
         let proposal = try Planner.propose(

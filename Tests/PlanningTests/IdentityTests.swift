@@ -27,8 +27,9 @@ import Testing
         }
         #expect(
             try world.plan().blockers.first?.seen
-                == "its data is elsewhere: postgres-1 in pgdata, and not in postgres-1; postgres-2 in"
-                + " pgdata, and not in postgres-2; postgres-3 in pgdata, and not in postgres-3")
+                == "the members' data location has changed: postgres-1 uses pgdata instead"
+                + " of postgres-1; postgres-2 uses pgdata instead of postgres-2; postgres-3"
+                + " uses pgdata instead of postgres-3")
         // There is nothing to go back to.
         world.change("node-2") { $0.volumes = ["pgdata"] }
         #expect(try world.plan().blockers == [])
@@ -63,7 +64,8 @@ import Testing
         #expect(
             causes
                 == Array(
-                    repeating: .missing("its container is gone, but its data is there"), count: 3))
+                    repeating: .missing("its container is gone, but its data still exists"),
+                    count: 3))
     }
 
     @Test("a server that leaves the manifest must not take the leader out of HAProxy")
@@ -79,11 +81,12 @@ import Testing
             plan.blockers.contains(
                 Blocker(
                     object: "postgres-1",
-                    seen: "it leads, and no server of the manifest has its container",
-                    expected: "every member on a server of the manifest",
-                    remedy: "Put its server back into nodes. Then pin members to the other servers"
+                    seen:
+                        "it is the leader, but its container is not on any server in the manifest",
+                    expected: "every member on a server that is in the manifest",
+                    remedy: "Add its server back to nodes. Then pin members to the other servers"
                         + " or lower replicas, and apply: that removes the member. Then remove the"
-                        + " server from nodes.")))
+                        + " server from nodes.", code: .memberOnUndeclaredServer)))
     }
 
     @Test("a silent member that Patroni lists on a server that left must stop the plan too")
@@ -104,7 +107,7 @@ import Testing
             ]))
         #expect(
             try seen(world).contains(
-                "postgres-3 Patroni lists it at 10.0.0.13, and no server of the manifest has its"
-                    + " container"))
+                "postgres-3 Patroni lists it at 10.0.0.13, but its container is not on"
+                    + " any server in the manifest"))
     }
 }

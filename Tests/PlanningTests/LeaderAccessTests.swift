@@ -54,18 +54,18 @@ struct LeaderAccessTests {
         var one = try world(1, full)
         #expect(try check(one) == .holds)
         one.change("postgres-3") { $0.replicationState = nil }
-        #expect(try check(one) == .refused("postgres-3 cannot copy postgres-1: \(full)"))
+        #expect(try check(one) == .refused("postgres-3 cannot clone postgres-1: \(full)"))
         #expect(
             try check(try world(0))
-                == .refused("postgres-3 cannot copy postgres-1: Connection refused"))
+                == .refused("postgres-3 cannot clone postgres-1: Connection refused"))
     }
 
     @Test("what was not tried, or with another leader, does not hold; what could not be, says why")
     func unknown() throws {
-        let untried = "postgres-3 still has to test whether it can copy the leader"
+        let untried = "postgres-3 has not yet tested whether it can clone the leader"
         #expect(try check(try converged()) == .wait(untried))
         #expect(try check(try world(2, nil, leader: "postgres-2")) == .wait(untried))
-        let unknown = "it is not known whether postgres-3 can copy the leader: no python3"
+        let unknown = "it is unknown whether postgres-3 can clone the leader: no python3"
         var world = try world(0)
         for reading in [
             Reading.known(PostgresActivity(access: .unreachable("no python3"))),
@@ -81,7 +81,7 @@ struct LeaderAccessTests {
     @Test("rebuild and recover are refused with the cause, and a repair is left out")
     func refused() throws {
         var world = try world(0)
-        let seen = ["postgres-3 cannot copy postgres-1: Connection refused"]
+        let seen = ["postgres-3 cannot clone postgres-1: Connection refused"]
         let plan = try world.plan(for: .rebuilt("postgres-3", since: nil))
         #expect(plan.blockers.map(\.seen) == seen && plan.steps == [])
         world.change(container: "postgres-3", on: "node-3") { $0.startedAt = 9_000 }
@@ -94,7 +94,7 @@ struct LeaderAccessTests {
         #expect(repair.steps == [] && repair.blockers == [])
         #expect(
             repair.notes.map(\.line).contains {
-                $0.contains("its data is kept: postgres-3 cannot copy postgres-1")
+                $0.contains("its data is not replaced, because postgres-3 cannot clone postgres-1")
             })
     }
 
@@ -116,7 +116,7 @@ struct LeaderAccessTests {
             Issue.record("\(try check(world))")
             return
         }
-        #expect(reason.hasSuffix("the WAL archive, which fails: no such key"))
+        #expect(reason.hasSuffix("WAL archiving, which is failing: no such key"))
         world.observed.activity?["postgres-1"] = .known(PostgresActivity(isKnown: true))
         #expect(try check(world) == .holds)
     }

@@ -5,7 +5,7 @@ import Testing
 @Suite struct LeaderlessTests {
     private static let lag = ByteCount.mebibytes(1)
     private static let election = Verdict.mustLast(
-        "nobody leads; waiting for an election", after: .seconds(20))
+        "there is no leader; waiting for an election", after: .seconds(20))
 
     @Test("once another leads, the ordinary rules must hold, and a leader is never taken down")
     func somebodyLeads() throws {
@@ -19,11 +19,11 @@ import Testing
         }
         #expect(
             verdict("postgres-1")
-                == .unneeded("postgres-1 leads, and works again", patience: .zero))
+                == .unneeded("postgres-1 is the leader and is working again", patience: .zero))
         #expect(verdict("postgres-2") == .holds)
         world.change("postgres-3") { $0.replicationState = nil }
         #expect(
-            verdict("postgres-2") == .wait("postgres-3 is running but does not stream"))
+            verdict("postgres-2") == .wait("postgres-3 is running but not streaming"))
         #expect(
             verdict("postgres-3")
                 == .mustLast("postgres-3 may recover by itself", after: .seconds(15)))

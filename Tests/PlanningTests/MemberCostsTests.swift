@@ -7,9 +7,9 @@ import Testing
     func savedObservation() throws {
         var world = try converged()
         world.desired.postgres.image = ImageReference("ghcr.io/zalando/spilo-17:4.0-p3")
-        #expect(try !"\(world.plan().notes)".contains("comes from a saved observation"))
+        #expect(try !"\(world.plan().notes)".contains("is based on a saved observation"))
         world.observed.key = "00"
-        #expect(try "\(world.plan().notes)".contains("comes from a saved observation"))
+        #expect(try "\(world.plan().notes)".contains("is based on a saved observation"))
     }
 
     /// Whoever reviewed a plan from a file did not see what it would end.

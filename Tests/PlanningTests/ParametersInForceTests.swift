@@ -47,11 +47,11 @@ struct ParametersInForceTests {
         let isPending = try notes(["max_connections": .int(200)], uses) { world in
             world.change("postgres-1") { $0.pendingRestart = true }
         }
-        #expect(!isPending.contains { $0.contains("Postgres uses") })
+        #expect(!isPending.contains { $0.contains("PostgreSQL uses") })
         let isPlanned = try notes(["max_connections": .int(200)], uses) { world in
             world.observed.configuration = .known(.object([:]))
         }
-        #expect(!isPlanned.contains { $0.contains("Postgres uses") })
+        #expect(!isPlanned.contains { $0.contains("PostgreSQL uses") })
     }
 
     @Test("make no match of the manifest")
@@ -70,8 +70,8 @@ struct ParametersInForceTests {
         #expect(look.plan.isEmpty)
         #expect(
             PlanText.render(PlanReport(look.plan, in: look.topology)).hasSuffix(
-                "No changes planned. crm still differs from the manifest, but apply cannot change that"
-                    + " (3 members).\n"))
+                "No changes planned. crm still differs from the manifest, but apply"
+                    + " cannot correct the difference (3 members).\n"))
     }
 
     @Test("must be asked for by name, in the row after what Postgres does")

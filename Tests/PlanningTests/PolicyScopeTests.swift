@@ -66,8 +66,8 @@ struct PolicyScopeTests {
         #expect(policy.refusal(ofCommandsIn: ["app": .command(["cat", "a"])], of: "crm") == nil)
         #expect(
             policy.refusal(ofCommandsIn: ["app": .command(["cat", "b"])], of: "crm")
-                == "the secret app comes from a command that the policy does not list. Add it to"
-                + " clusters.crm.scope.commands")
+                == "the secret app comes from a command that the policy does not list. Add"
+                + " the command to clusters.crm.scope.commands")
     }
 
     @Test("looser terms apply only while the manifest stays inside the scope")
@@ -98,8 +98,9 @@ struct PolicyScopeTests {
             #expect(terms.needs(of: .harmless) == [.approval] && terms.needs(of: .repair).isEmpty)
             #expect(
                 terms.restriction
-                    == "Only repairs are applied without an approval, because the manifest uses what the"
-                    + " policy's clusters.crm.scope does not list (\(excess)).")
+                    == "Only repairs are applied without an approval, because the manifest uses"
+                    + " entries that are not listed in the policy's clusters.crm.scope"
+                    + " (\(excess)).")
         }
     }
 
@@ -110,7 +111,8 @@ struct PolicyScopeTests {
         #expect(policy.unmatchedEntries(among: ["crm", "shop"]) == nil)
         #expect(
             policy.unmatchedEntries(among: ["shop"])
-                == "the policy has terms for crm, but no manifest declares such a cluster. The controller"
+                == "the policy has settings for crm, but no manifest declares such a"
+                + " cluster. The controller"
                 + " applies only repairs until the name is corrected or removed")
     }
 }

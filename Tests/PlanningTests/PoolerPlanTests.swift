@@ -33,9 +33,10 @@ struct PoolerPlanTests {
         #expect(
             try cluster("edoburu/pgbouncer:v1.26.0-p2").plan().notes == [
                 .advice(
-                    nil,
-                    "PgBouncer 1.26.0 lets whoever knows a password of its own file log in as"
-                        + " others, superusers too. Under pooler, write an image of 1.26.1 or later,"
+                    .poolerVulnerable,
+                    "PgBouncer 1.26.0 has a vulnerability: anyone who knows a password from"
+                        + " its auth_file can log in as other roles, including superusers. Set"
+                        + " pooler.image to version 1.26.1 or later,"
                         + " and apply")
             ])
         for image in ["edoburu/pgbouncer:v1.26.1-p0", "pgbouncer:1.30", "pgbouncer:latest"] {

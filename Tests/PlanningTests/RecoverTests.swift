@@ -24,8 +24,8 @@ struct RecoverTests {
         let recovery = try #require(steps["recover:postgres-1"])
         #expect(
             recovery.causes.map(\.description) == [
-                "it goes on with its own data, whatever others wrote since",
-                "first its data is copied to data.aside-…, which is 2.0 GiB",
+                "it continues from its own data, ignoring what other members have written since",
+                "its data is first copied to data.aside-… (2.0 GiB)",
             ])
         for (id, words) in [
             ("recover:postgres-1", "begin 1 0/90148A0 2 copy"),
@@ -46,7 +46,7 @@ struct RecoverTests {
     func notCompared() throws {
         let plan = try splitBrain().plan(
             for: .recovered("postgres-1", keepingAside: ["postgres-2"]))
-        #expect(plan.blockers.map(\.remedy) == ["Compare them: matriarch recover."])
+        #expect(plan.blockers.map(\.remedy) == ["Run matriarch recover again to compare them."])
         #expect(plan.steps.isEmpty)
     }
 

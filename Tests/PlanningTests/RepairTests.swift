@@ -15,7 +15,7 @@ import Testing
         #expect(progress() == .holds)
         // It has an archive to replay from.
         world.change("postgres-3") { $0.replicationState = "in archive recovery" }
-        let waiting = "postgres-3 replays the WAL archive and does not stream yet"
+        let waiting = "postgres-3 is replaying the WAL archive and is not streaming yet"
         #expect(progress() == .wait(waiting))
         let reason = #"no pg_hba.conf entry for replication connection from host "10.212.129.1""#
         world.observed.activity = ["postgres-3": .known(PostgresActivity(complaint: reason))]
@@ -89,7 +89,8 @@ import Testing
         }
         #expect(
             try plan(down).blockers.map(\.seen).contains(
-                "the manifest has other passwords than the data, and nobody leads"))
+                "the manifest's secrets differ from the database's passwords, and there is no leader"
+            ))
 
         // Spilo would write it otherwise than it is typed.
         world.secrets.values["replication"] = Secret("rot&ted")

@@ -59,7 +59,7 @@ import Testing
         let waits = try verdicts("restart:postgres-2", plan, world).filter { $0 != .holds }
         #expect(
             waits.contains(
-                .mustLast("postgres-2 may reach etcd again by itself", after: .seconds(20))))
+                .mustLast("postgres-2 may reconnect to etcd by itself", after: .seconds(20))))
         #expect(waits.allSatisfy { if case .mustLast = $0 { true } else { false } }, "\(waits)")
         var newer = world
         newer.desired.postgres.image = ImageReference("spilo-17:4.0-p4")
@@ -89,7 +89,8 @@ import Testing
             let plan = try world.plan()
             #expect(plan.hazards == [.dataLoss])
             let first = try #require(plan.steps.first { $0.id == "restart:postgres-2" })
-            #expect(first.causes.contains(.topology("postgres-3 may have rows that it lacks")))
+            #expect(
+                first.causes.contains(.topology("postgres-3 may have rows that this member lacks")))
             // Without its volume there is nothing to lose.
             world.change("node-3") { $0.volumes.removeAll { $0 == "postgres-3" } }
             #expect(try world.plan().hazards == [])

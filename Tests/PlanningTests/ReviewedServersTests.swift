@@ -34,8 +34,8 @@ struct ReviewedServersTests {
         for edit in edits {
             let plan = try plan { edit(&$0.nodes[1]) }
             let alarm =
-                "node-2 could not be checked: its address or login is not the reviewed manifest's,"
-                + " so it was not asked"
+                "node-2 could not be checked: its address or login differs from the reviewed manifest,"
+                + " so it was not contacted"
             #expect(plan.alarms.map(\.text).contains(alarm), "\(plan)")
             #expect(plan.health == .unknown)
         }
@@ -45,7 +45,7 @@ struct ReviewedServersTests {
     func newAndGone() throws {
         let added = try plan { $0.nodes.append(Node(name: "node-4", address: "198.51.100.9")) }
         let alarm =
-            "node-4 could not be checked: it is not in the reviewed manifest, so it was not asked"
+            "node-4 could not be checked: it is not in the reviewed manifest, so it was not contacted"
         #expect(added.alarms.map(\.text).contains(alarm), "\(added)")
         var fewer = world.desired
         fewer.nodes.removeLast()
@@ -65,12 +65,12 @@ struct ReviewedServersTests {
         }
         #expect(
             refusal { $0.name = "payroll" } == [
-                "payroll: the reviewed manifest has no such cluster, so nobody was asked"
+                "payroll: the reviewed manifest has no such cluster, so no server was contacted"
             ])
         #expect(
             refusal { $0.project.directory = "/root" } == [
-                "crm: is compose project crm in /root here, and crm in /opt/crm in the reviewed"
-                    + " manifest, so nobody was asked"
+                "crm: the compose project is crm in /root, but the reviewed manifest has"
+                    + " crm in /opt/crm, so no server was contacted"
             ])
     }
 }

@@ -34,7 +34,7 @@ import Testing
     func silent() throws {
         for (reading, detail) in [
             (Reading<PatroniMember>.unreachable("refused"), "refused"),
-            (nil, "nobody knows of it yet"),
+            (nil, "no other member lists it yet"),
         ] {
             let scene = try scene {
                 $0.observed.members["postgres-2"] = reading
@@ -42,7 +42,7 @@ import Testing
             }
             #expect(
                 scene.progress(.streaming("postgres-2", maxLag: lag))
-                    == .wait("postgres-2 does not answer yet", detail: detail))
+                    == .wait("postgres-2 is not responding yet", detail: detail))
         }
     }
 
@@ -70,8 +70,7 @@ import Testing
         #expect(
             scene.progress(.leadsFirst("postgres-1"))
                 == .wait(
-                    "no member says that it leads, and postgres-1 does not answer: its log may say"
-                        + " why",
+                    "postgres-1 has not become the leader yet, and its Patroni is not responding yet",
                     detail: "read the log of postgres-1 on node-1: cd /opt/crm && docker compose"
                         + " logs postgres-1"))
     }
@@ -84,7 +83,7 @@ import Testing
             #expect(
                 scene.check(.clusterSettled)
                     == .wait(
-                        "postgres-1 says that it leads, but its view of the cluster could not be"
+                        "postgres-1 reports being the leader, but its view of the cluster could not be"
                             + " read"))
             #expect(
                 scene.check(.notLeading("postgres-2"))
@@ -119,7 +118,7 @@ import Testing
         }
         #expect(
             cutOff.progress(.leads("postgres-1"))
-                == .wait("postgres-3 is running but does not stream"))
+                == .wait("postgres-3 is running but not streaming"))
     }
 
     /// The old leader's disk was full, and the switchover that let clients write again hung for minutes.
@@ -150,7 +149,7 @@ import Testing
         }
         for version in ["3.0.4", "3.1", "4.0.7", "4.1.0rc1", "10.0"] {
             #expect(
-                try verdict(version: version) == .wait("postgres-2 is running but does not stream"))
+                try verdict(version: version) == .wait("postgres-2 is running but not streaming"))
         }
         // These have no word for it: the list is all that there is.
         for version in ["2.1.9", "3.0", "3.0.3", nil] {
@@ -189,7 +188,7 @@ import Testing
         #expect(
             scene.check(.othersStreaming(besides: "postgres-3", maxLag: lag))
                 == (state == .creatingReplica
-                    ? .underWay("postgres-3 is creating replica")
+                    ? .underWay("postgres-3 is being cloned")
                     : .wait("postgres-3 is stopped, and may recover by itself")))
     }
 
@@ -239,7 +238,7 @@ import Testing
                 == .wait("postgres-2 is starting"))
         #expect(
             try starting("postgres-1", on: "node-1", .replay).check(.clusterSettled)
-                == .underWay("postgres-1 leads, and is starting"))
+                == .underWay("the leader postgres-1 is starting"))
         // A replica that streams replays all the time.
         let replica = try scene { world in
             world.change(container: "postgres-3", on: "node-3") { $0.work = .replay }
@@ -303,7 +302,7 @@ import Testing
         #expect(
             try scene().check(
                 .switchoverPossible(from: "postgres-2", to: "postgres-1", maxLag: lag))
-                == .unneeded("postgres-1 leads already", patience: .zero))
+                == .unneeded("postgres-1 is already the leader", patience: .zero))
     }
 
     /// It was waited for until the step's limit, or left a plan behind: who is synchronous after
@@ -328,13 +327,13 @@ import Testing
     @Test("nothing may be bootstrapped beside a leader, a listed member or an unseen server")
     func bootstrapsOnce() throws {
         let rule = Guard.nothingBootstrapped
-        #expect(try scene().check(rule) == .refused("postgres-1 leads already"))
+        #expect(try scene().check(rule) == .refused("postgres-1 is already the leader"))
         let listed = try scene { world in
             for name in ["postgres-1", "postgres-2", "postgres-3"] as [MemberName] {
                 world.change(name) { $0.role = .replica }
             }
         }
-        #expect(listed.check(rule) == .refused("Patroni lists postgres-1 already"))
+        #expect(listed.check(rule) == .refused("Patroni already lists postgres-1"))
         let empty = try scene {
             $0.observed.members = [:]
             $0.observed.views = [:]
@@ -365,10 +364,11 @@ import Testing
         #expect(
             alone.check(rule)
                 == .unneeded(
-                    "Patroni does not ask postgres-2 to restart yet", patience: .seconds(10)))
+                    "Patroni does not report a pending restart for postgres-2 yet",
+                    patience: .seconds(10)))
         #expect(
             try scene { $0.observed.members["postgres-2"] = .unreachable("timed out") }.check(rule)
-                == .wait("postgres-2 does not answer"))
+                == .wait("postgres-2 is not responding"))
     }
 
     @Test("a container that somebody replaced, or that works on its data, is not acted upon")
@@ -412,7 +412,7 @@ import Testing
         let rule = Guard.switchoverPossible(from: "postgres-1", to: "postgres-2", maxLag: lag)
         #expect(try scene().check(rule) == .holds)
         let silent = try scene { $0.observed.members["postgres-2"] = .unreachable("timed out") }
-        #expect(silent.check(rule) == .wait("postgres-2 does not answer: timed out"))
+        #expect(silent.check(rule) == .wait("postgres-2 is not responding: timed out"))
     }
 
     @Test(
@@ -439,7 +439,7 @@ import Testing
         #expect(
             moved.check(.clusterSettled)
                 == .wait(
-                    "postgres-1 says that it leads, but its view of the cluster names"
+                    "postgres-1 reports being the leader, but its view of the cluster names"
                         + " postgres-2"))
     }
 
@@ -511,8 +511,7 @@ import Testing
             #expect(
                 try verdict(rule, .creatingReplica)
                     == .underWay(
-                        "postgres-3 is starting or"
-                            + " recovering by itself")
+                        "postgres-3 is starting or recovering")
             )
             for state in [MemberState.stopped, .crashed] {
                 // One that was healthy as it was planned has all the time of its step.

@@ -31,7 +31,16 @@ import Testing
         guard let first = causes.first, let level = status.verdict.level else { return }
         let (text, json) = (status.text(.plain), status.json())
         #expect(text.split(separator: "\n").first?.contains(first.text) == true)
-        #expect(PlanText.render(plan, style: .plain).contains(first.text))
+        let planText = PlanText.render(plan, style: .plain)
+        if !planText.contains(first.text) {
+            // A plan quotes the evidence only once, so a step or a note may have it instead.
+            let name = "\(first.object)"
+            let evidence =
+                first.text.firstRange(of: ": ").map { String(first.text[$0.upperBound...]) }
+                ?? String(first.text.trimmingPrefix(name + " "))
+            let code = try #require(first.code)
+            for part in [name, evidence, code.label] { #expect(planText.contains(part)) }
+        }
         #expect(json["verdict"]?.string == level.rawValue)
         #expect(plan.json["summary"]?["verdict"]?.string == level.rawValue)
         let metrics = ClusterStatus.metrics([status])

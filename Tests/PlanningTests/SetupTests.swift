@@ -49,10 +49,11 @@ struct SetupTests {
         #expect(
             plan.notes == [
                 .advice(
-                    nil,
+                    .dockerSwarmMember,
                     "node-2 is a member of a docker swarm, where dockerd does not start with"
                         + " live-restore. That step is skipped, so restarting docker there restarts"
-                        + " Postgres. If /etc/docker/daemon.json turns live-restore on, remove that"
+                        + " PostgreSQL. If /etc/docker/daemon.json turns live-restore on, remove"
+                        + " that"
                         + " setting before the next reboot")
             ])
     }
@@ -61,9 +62,9 @@ struct SetupTests {
     func blockers() throws {
         #expect(
             try plan([["debian", "docker"], ["root", "docker"]]) == """
-                node-1: it has no apt
-                node-2: the login is not root
-                node-3: it was not asked
+                node-1: apt is not installed
+                node-2: the SSH user is not root
+                node-3: it was not checked
                 """)
     }
 

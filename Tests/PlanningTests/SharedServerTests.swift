@@ -27,12 +27,14 @@ struct SharedServerTests {
                 plan.blockers == [
                     Blocker(
                         object: "node-3 and node-4",
-                        seen: "they are one server (node-3: 10.0.0.13, node-4: new.example)",
-                        expected: "a server for each node",
+                        seen:
+                            "these nodes are the same server (node-3: 10.0.0.13, node-4: new.example)",
+                        expected: "a separate server for each node",
                         remedy:
-                            "Correct the wrong address in the manifest, in DNS or in ~/.ssh/config."
-                            + " Or remove one of the two from nodes. If one is a copy of the"
-                            + " other's running virtual machine, restart the copy.")
+                            "Correct the wrong address in the manifest, in DNS or in ~/.ssh/config,"
+                            + " or remove one of the entries from nodes. If one server is a clone of the"
+                            + " other's running virtual machine, reboot the clone.",
+                        code: .duplicateServer)
                 ])
         }
     }
@@ -48,7 +50,7 @@ struct SharedServerTests {
         world.observed.nodes["node-2"] = world.observed.nodes["node-3"]
         #expect(
             Rules.check(same, topology: topology, observed: world.observed)
-                == .refused("node-2 and node-3 are one server"))
+                == .refused("node-2 and node-3 are the same server"))
     }
 
     @Test("are told from copies of a virtual machine, which have the same containers")

@@ -52,14 +52,16 @@ struct SharedServiceTests {
                 plan.blockers == [
                     Blocker(
                         object: "postgres",
-                        seen: "several members have a service of this name: pg-1 on node-1, pg-2 on"
+                        seen:
+                            "several members use this compose service name: pg-1 on node-1, pg-2 on"
                             + " node-2, pg-3 on node-3",
-                        expected: "the members with their service in the manifest",
+                        expected: "the manifest to declare each member with its service name",
                         remedy:
-                            "All of them belong to the cluster, and none has to be stopped. Write"
-                            + " under postgres.members: pg-1: { node: node-1, service: postgres },"
+                            "These members belong to the cluster and do not need to be stopped."
+                            + " Declare them under postgres.members: pg-1: { node: node-1, service:"
+                            + " postgres },"
                             + " pg-2: { node: node-2, service: postgres }, pg-3: { node: node-3,"
-                            + " service: postgres }")
+                            + " service: postgres }", code: .serviceNameMismatch)
                 ])
         }
     }
@@ -109,16 +111,16 @@ struct SharedServiceTests {
         #expect(
             try world.plan().blockers == [
                 Blocker(
-                    object: "postgres-1 on node-1", seen: "compose calls it postgres-1",
-                    expected: "the service patroni, as the manifest says",
+                    object: "postgres-1 on node-1", seen: "its compose service is named postgres-1",
+                    expected: "the service name patroni, as in the manifest",
                     remedy:
-                        "A service is not renamed while it runs. Take the key service from it in"
-                        + " the manifest.")
+                        "A running service cannot be renamed. Remove its service key in the"
+                        + " manifest.", code: .serviceNameMismatch)
             ])
         world = try converged()
         world.change(container: "postgres-1", on: "node-1") { $0.service = "patroni" }
         #expect(
             try world.plan().blockers.map(\.seen)
-                == ["it is the service of postgres-1 on node-1"])
+                == ["this compose service runs the member postgres-1 on node-1"])
     }
 }

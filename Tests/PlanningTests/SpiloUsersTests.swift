@@ -43,11 +43,13 @@ struct SpiloUsersTests {
                 new.blockers == [
                     Blocker(
                         object: "secret superuser",
-                        seen: "a password with one of the characters &"
+                        seen: "the password contains one of the characters &"
                             + " < > \" '",
                         expected: "a password without these characters",
-                        remedy: "Choose another password. Spilo would write this one HTML-escaped"
-                            + " into the database, and nobody could log in with it.")
+                        remedy:
+                            "Choose another password. Spilo would HTML-escape this password before"
+                            + " storing it in the database, so logins with it would fail.",
+                        code: .passwordUnsupportedCharacters)
                 ])
             #expect(!new.steps.contains { $0.id == "bootstrap:postgres-1" })
             try world.observeConverged()
@@ -56,9 +58,10 @@ struct SpiloUsersTests {
             #expect(
                 running.notes == [
                     .advice(
-                        nil,
-                        "Spilo wrote the password of the secret superuser HTML-escaped into the"
-                            + " database. Log in with &amp; for &, &lt; for <, &gt; for >, &quot;"
+                        .passwordHtmlEscaped,
+                        "Spilo HTML-escaped the password in the secret superuser before storing"
+                            + " it in the database. To log in, type &amp; for &, &lt; for <, &gt; for >,"
+                            + " &quot;"
                             + " for \" and &#x27; for '")
                 ])
         }
@@ -106,7 +109,7 @@ struct SpiloUsersTests {
         world.desired.services[0].kind = .realtime
         #expect(
             try world.plan().steps.first?.causes.first?.description.hasPrefix(
-                "realtime lacks its schema, roles and publication") == true)
+                "the schema, roles and publication for realtime are missing") == true)
         world.desired.services[0].kind = .rest
         let first = second.replacing(#""revision":2"#, with: #""revision":1"#)
         world.change("node-1") { $0.files[path] = ObservedFile(first, mode: marker.mode) }
@@ -115,9 +118,9 @@ struct SpiloUsersTests {
         #expect(
             steps.first?.causes == [
                 .broken(
-                    "anon and the API's other roles can become superuser through extensions such as"
-                        + " set_user. After this step they cannot"),
-                .topology("what the database already has stays"),
+                    "anon and the other API roles can become superuser through extensions such as"
+                        + " set_user. This step revokes that access"),
+                .topology("existing objects and data are kept"),
             ])
     }
 
@@ -151,8 +154,8 @@ struct SpiloUsersTests {
         #expect(
             try world.plan().steps.map(\.causes.first) == [
                 .broken(
-                    "newer images of Postgres keep realtime from reading the WAL until they are told"
-                        + " to let it read. This step tells them")
+                    "newer PostgreSQL images prevent realtime from reading the WAL unless its"
+                        + " output plugin is explicitly allowed. This step allows the plugin")
             ])
     }
 
@@ -181,8 +184,8 @@ struct SpiloUsersTests {
         #expect(
             try guarded.plan().steps.first?.causes.first
                 == .broken(
-                    "rest refuses a DELETE or UPDATE without a filter. After this step it accepts"
-                        + " them, and they change all rows"))
+                    "the rest service rejects a DELETE or UPDATE without a filter. After this"
+                        + " step it accepts such requests, which change all rows"))
         // Plain Spilo lacks the library.
         func advice(_ world: World) throws -> Bool {
             try world.plan().notes.contains { "\($0)".contains("allowUnfilteredWrites: true") }
@@ -204,7 +207,8 @@ struct SpiloUsersTests {
         guarded.desired.postgres.image = ImageReference("registry.example/spilo-17-shop:2")
         let next = try guarded.plan().steps
         let asked =
-            "the image may have lacked the library safeupdate. After this step rest refuses a DELETE"
+            "the image may have lacked the safeupdate library. After this step the"
+            + " rest service rejects a DELETE"
             + " or UPDATE without a filter"
         #expect(next.last?.id == "database:crm" && next.last?.causes.first == .broken(asked))
         // Also where the apply was cut off before that.
@@ -231,9 +235,9 @@ struct SpiloUsersTests {
         #expect(
             back[prepared].causes.first
                 == .broken(
-                    "rest accepts a DELETE or UPDATE without a filter, which changes all rows."
-                        + " After this step it refuses them, if the image of Postgres has the"
-                        + " library safeupdate"))
+                    "the rest service accepts a DELETE or UPDATE without a filter, which"
+                        + " changes all rows. After this step it rejects such requests, if the"
+                        + " PostgreSQL image includes the safeupdate library"))
     }
 
     /// The library that refuses unfiltered writes is let go before the new image, and Realtime is let read after

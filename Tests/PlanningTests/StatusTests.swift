@@ -44,7 +44,7 @@ struct StatusTests {
         world.observed.applies = ["node-1": "held\napply-1\n4711\n\(holder.line)\n\(history)\n"]
         #expect(
             try status(world).next == [
-                "ada@laptop applies changes now. When that has ended, run status again"
+                "ada@laptop is applying changes. When the apply has finished, run status again"
             ])
         world.observed.applies = ["node-1": "free\n\(history)\n"]
         #expect(try status(world).next.isEmpty)
@@ -69,7 +69,7 @@ struct StatusTests {
                 == ": writes to postgres-1, reads from postgres-1")
         #expect(
             try words(all.filter { $0.key == "pg_replicas" })
-                == ": writes to nobody, reads from postgres-3")
+                == ": writes to no member, reads from postgres-3")
     }
 
     @Test(

@@ -12,8 +12,9 @@ import Testing
         #expect(
             try world.plan().notes.contains(
                 .advice(
-                    nil,
-                    "rollout.preferredLeader is postgres-9, which is no member of postgres-1,"
+                    .preferredLeaderUnknown,
+                    "rollout.preferredLeader is postgres-9, which is not a member. The"
+                        + " members are postgres-1,"
                         + " postgres-2, postgres-3")))
     }
 
@@ -30,7 +31,7 @@ import Testing
         world.desired.services[2].defaults = ["POSTGRES_PASSWORD"]
         func notes() throws -> [String] {
             try world.plan().notes.map { "\($0)" }.filter { note in
-                ["sends no mail", "its public address", "another role"].contains(
+                ["cannot send email", "its public URL", "a different role"].contains(
                     where: note.contains)
             }
         }
@@ -72,7 +73,9 @@ import Testing
         let database = try #require(plan.steps.first { $0.id == "database:crm" })
         #expect(
             database.causes == [
-                .topology("authenticator gets the present secret as its password, for rest")
+                .topology(
+                    "the password of authenticator is set to the current value of its secret,"
+                        + " for use by rest")
             ])
         let service = try #require(plan.steps.first { $0.id == "recreate:rest@node-1" })
         #expect(service.after.contains("database:crm"))
@@ -87,7 +90,7 @@ import Testing
         #expect(
             first.causes.first
                 == .missing(
-                    "database crm was not prepared yet; what the database already has stays, but"
+                    "database crm has not been prepared yet; existing objects and data are kept, but"
                         + " the manifest sets the passwords of authenticator"))
     }
 

@@ -32,7 +32,8 @@ struct WithoutSecretsTests {
         }
         #expect(try !world.plan().blockers.isEmpty)
         let plan = try plan(world)
-        #expect(plan.description == "note: secrets not compared: \(members)")
+        #expect(
+            plan.description == "note: [planned-without-secrets] secrets not compared: \(members)")
         #expect(plan.isWithoutSecrets)
     }
 

@@ -92,7 +92,8 @@ struct ComponentTests {
         ).problems.map(\.description)
         #expect(
             problems.suffix(2) == [
-                "shop.yaml:14:40: error: greeter.nodes names \"node-3\", which is no node; did you"
+                "shop.yaml:14:40: error: greeter.nodes refers to \"node-3\", which is not"
+                    + " a declared node; did you"
                     + " mean node-1?",
                 "shop.yaml:14:49: error: unknown key \"greting\" in greeter; did you mean greeting?",
             ])

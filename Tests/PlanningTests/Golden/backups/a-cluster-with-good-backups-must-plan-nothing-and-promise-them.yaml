@@ -1,7 +1,7 @@
 from: bases/with-backups
 plan: nothing
 ---
-only: [ackup, WAL archive, store, restore]
+only: [ackup, WAL is archived, restore]
 verify: |
   holds: there is a recent backup: created 60 minutes ago, 3.0 GiB; point-in-time recovery reaches back 60 minutes
   holds: a recent restore test passed: restored 30 minutes ago in 4m10s; 12 s of data would have been lost

@@ -5,12 +5,12 @@ seen:
       oldest: { seconds: 11000, user: etl, application: nightly }
       archives: true
       archiveWaits: 2400
-only: [old transaction, WAL archive, clients get]
+only: [long-running transaction, WAL archiving, connections are available]
 verify: |
   holds: WAL archiving keeps up: the WAL archive of postgres-1 is 40 min behind
 ---
 seen: { postgres-1: { postgres: { connections: { open: 97 } } } }
-only: [clients get]
+only: [connections are available]
 verify: nothing
 ---
 # Silence about it would read as no certificate.

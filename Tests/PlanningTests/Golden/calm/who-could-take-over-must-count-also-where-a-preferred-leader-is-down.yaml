@@ -1,6 +1,6 @@
 # verify said that nobody could, or named the preferred one, which did not run.
 applied: { rollout: { preferredLeader: postgres-2 } }
-only: [successor]
+only: [ready for failover]
 verify: nothing
 ---
 seen: { postgres-2: { state: start failed, replicationState: null } }
@@ -8,7 +8,7 @@ concerns: |
   exit 1
   critical replica postgres-2: postgres-2 failed to start. To do: check the log: matriarch logs postgres-2 --errors
 ---
-only: [successor]
+only: [ready for failover]
 verify: nothing
 ---
 # So must whatever hands the lead over at once.
@@ -21,9 +21,9 @@ plan: |
 ---
 seen: { node-2: no route to host }
 command: apply
-only: [successor]
+only: [ready for failover]
 verify: nothing
 ---
 seen: { node-3: no route to host }
-only: [successor]
+only: [ready for failover]
 verify: nothing

@@ -14,5 +14,5 @@ command: apply
 plan: nothing
 ---
 manifest: { services: { web: { image: "r:2" }, reports: { image: "r:2" } } }
-only: [nobody answers]
+only: [unavailable for a few seconds]
 plan: nothing

@@ -1,6 +1,6 @@
 # It said "no member leads", and called the replicas broken.
 seen: { node-1: no route to host }
-only: [could be checked only, follows, one member leads]
+only: [partly checked, follows, agree on one leader]
 status: |
   postgres-2  node-2  replica  running  ?    spilo-17:4.0-p2  follows postgres-1, which is unreachable from here
   postgres-3  node-3  replica  running  ?    spilo-17:4.0-p2  follows postgres-1, which is unreachable from here

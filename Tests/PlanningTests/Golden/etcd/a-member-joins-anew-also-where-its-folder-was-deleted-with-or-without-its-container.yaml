@@ -33,17 +33,17 @@ details: |
 from: bases/the-folder-of-etcd-2-is-gone
 seen: { node-2: { disks: { /srv/etcd: { isOnRoot: true } } } }
 plan: |
-  [] -> #1 start:etcd-2@node-2, its container is exited
+  [] -> #1 start:etcd-2@node-2, its container has exited
   note: [data-disk-missing] etcd-2 on node-2: its data directory /srv/etcd/crm_etcd-2 is now empty or missing. Check that the disk is mounted
 ---
 seen: { node-2: { disks: { /srv/etcd: { isOnRoot: false, isClosed: true } } } }
 plan: |
-  [] -> #1 start:etcd-2@node-2, its container is exited
+  [] -> #1 start:etcd-2@node-2, its container has exited
   note: [data-disk-missing] etcd-2 on node-2: its data directory /srv/etcd/crm_etcd-2 is now empty or missing. Check that the disk is mounted
 ---
 seen: { node-2: { disks: { /srv/etcd: { isClosed: null, filled: [crm_etcd-2] } } } }
 plan: |
-  [] -> #1 start:etcd-2@node-2, its container is exited
+  [] -> #1 start:etcd-2@node-2, its container has exited
 ---
 # It is a person's business where no other member has it.
 applied: { etcd: { dataPath: /srv/etcd, members: { etcd-1: null, etcd-3: null } } }

@@ -5,7 +5,7 @@ plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [] -> #2 write:node-2, compose.yaml (differs) → as declared
   [] -> #3 write:node-3, compose.yaml (differs) → as declared
-  [1,2,3] -> #4 start:etcd-3@node-3, its container is exited. etcd has no quorum, and may need this member's vote before the member can be removed
+  [1,2,3] -> #4 start:etcd-3@node-3, its container has exited. etcd has no quorum, and may need this member's vote before the member can be removed
   [4] -> #5 recreate:postgres-2, replicaRestart, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379'
   [5] -> #6 recreate:postgres-3, replicaRestart, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.11:2379'
   [6] -> #7 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover

@@ -42,6 +42,6 @@ manifest: { etcd: { environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } } }
 seen:
   etcd-1:
     { container: { managedBy: null, environment: { ETCD_AUTO_COMPACTION_RETENTION: null } } }
-only: [recreate, compacts]
+only: [recreate, compaction]
 plan: |
   [] -> #1 recreate:etcd-1@node-1, environment.ETCD_AUTO_COMPACTION_RETENTION (not set) → 1h

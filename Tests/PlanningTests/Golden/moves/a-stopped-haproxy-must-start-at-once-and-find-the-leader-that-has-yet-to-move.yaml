@@ -4,7 +4,7 @@ seen: { haproxy@node-3: exited }
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared; env/postgres-1.env (differs) → as declared
   [] -> #2 write:node-3, haproxy/haproxy.cfg (differs) → as declared
-  [1,2] -> #3 start:haproxy@node-3, its container is exited
+  [1,2] -> #3 start:haproxy@node-3, its container has exited
   [3] -> #4 reload:haproxy@node-3, members have not moved yet; postgres-1 is still at 10.0.0.11:5432
   [4] -> #5 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [5] -> #6 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated

@@ -29,5 +29,5 @@ plan: nothing
 ---
 seen: { haproxy@node-1: exited }
 plan: |
-  [] -> #1 start:haproxy@node-1, its container is exited
+  [] -> #1 start:haproxy@node-1, its container has exited
   note: [port-in-use] haproxy on node-1 cannot start while the program nginx is using port 5000. Free that port, or assign haproxy a different port

@@ -13,8 +13,8 @@ plan: |
   [] -> #4 pull:node-2:spilo-17:4.0-p4, spilo-17:4.0-p4 is not on node-2
   [] -> #5 write:node-3, compose.yaml (differs) → as declared
   [] -> #6 pull:node-3:spilo-17:4.0-p4, spilo-17:4.0-p4 is not on node-3
-  [1,2,3,4,5,6] -> #7 start:etcd-1@node-1, its container is exited
-  [1,2,3,4,5,6] -> #8 start:etcd-2@node-2, its container is exited
+  [1,2,3,4,5,6] -> #7 start:etcd-1@node-1, its container has exited
+  [1,2,3,4,5,6] -> #8 start:etcd-2@node-2, its container has exited
   note: [plan-again] PostgreSQL is not changed until etcd is back and Patroni's failsafe mode has ended. Then run plan again
   alarm: Patroni cannot reach etcd and is keeping the leader running in failsafe mode
   alarm: etcd-3 could not be checked: refused

@@ -23,7 +23,7 @@ plan: |
   [] -> #2 add:postgres-5, postgres-5 does not exist
 ---
 seen: { postgres-1: { postgres: { size: null } }, node-1 node-2 node-3: { freeSpace: 2000MiB } }
-only: [add, blocked, room for a copy]
+only: [add, blocked, space for a new replica]
 plan: |
   [] -> #1 add:postgres-4, postgres-4 does not exist
   [1] -> #2 add:postgres-5, postgres-5 does not exist

@@ -3,7 +3,7 @@ seen:
   postgres-1: { serverVersion: 180004 }
   postgres-2: { serverVersion: 170006, container: { brought: { made: 1757584800 } } }
   node-2: { clock: 1797933600 }
-only: ["postgres  ", gets fixes]
+only: ["postgres  ", version is supported]
 status: |
   postgres    17.6, in an image built 15 months ago
 verify: nothing
@@ -14,11 +14,11 @@ only: ["postgres  "]
 status: nothing
 ---
 seen: { postgres-2: { serverVersion: 140023, container: { brought: { made: 1788256800 } } } }
-only: ["postgres  ", gets fixes]
+only: ["postgres  ", version is supported]
 status: |
   postgres    14.23, which reached end of life in November 2026
 verify: nothing
 ---
 seen: { node-2: { clock: 1793527200 }, postgres-2: { container: { brought: { made: null } } } }
-only: [gets fixes]
+only: [version is supported]
 verify: nothing

@@ -20,7 +20,7 @@ plan: |
 ---
 seen: { node-3: no route to host }
 plan: nothing
-only: [authority changes]
+only: [CA is rotated]
 ---
 # All would have got certificates that the running etcd and HAProxy refuse.
 from: bases/with-tls

@@ -11,4 +11,4 @@ applied: {}
 manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 seen: { node-2: { files: { tls/server.pem: mine } } }
 plan: nothing
-only: [somebody else]
+only: [written by Matriarch]

@@ -6,7 +6,7 @@ seen:
 status: |
   crm is down: the certificates on node-1, node-2, node-3 have expired, so Patroni does not respond there and writes may be failing [certificate-outage] (and 12 more).
   next        renew the certificates: matriarch apply
-only: [crm, next, recover]
+only: [crm, next, earliest certificate, recover]
 ---
 # A server in maintenance gets no renewal, and status said nothing of that.
 from: bases/with-tls

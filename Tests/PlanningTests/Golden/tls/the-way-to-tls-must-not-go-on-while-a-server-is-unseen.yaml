@@ -2,4 +2,4 @@
 manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 seen: { node-1: no route to host }
 plan: nothing
-only: [gets TLS]
+only: [TLS is enabled]

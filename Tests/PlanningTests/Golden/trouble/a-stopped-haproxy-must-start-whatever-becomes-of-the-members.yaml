@@ -2,4 +2,4 @@
 seen: { haproxy@node-1: exited, postgres-3: { replicationState: null } }
 plan: |
   [] -> #1 restart:postgres-3, replicaRestart, it is running but not streaming
-  [] -> #2 start:haproxy@node-1, its container is exited
+  [] -> #2 start:haproxy@node-1, its container has exited

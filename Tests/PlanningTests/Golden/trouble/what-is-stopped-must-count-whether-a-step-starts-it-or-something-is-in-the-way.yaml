@@ -1,15 +1,15 @@
 seen: { haproxy@node-1: exited }
 plan: |
-  [] -> #1 start:haproxy@node-1, its container is exited
+  [] -> #1 start:haproxy@node-1, its container has exited
 concerns: |
   exit 1
   critical part haproxy on node-1: haproxy on node-1 has exited. To do: check the log: matriarch logs haproxy@node-1 --errors
 ---
 seen: { haproxy@node-2 haproxy@node-3: exited }
 plan: |
-  [] -> #1 start:haproxy@node-1, its container is exited
-  [] -> #2 start:haproxy@node-2, its container is exited
-  [] -> #3 start:haproxy@node-3, its container is exited
+  [] -> #1 start:haproxy@node-1, its container has exited
+  [] -> #2 start:haproxy@node-2, its container has exited
+  [] -> #3 start:haproxy@node-3, its container has exited
   alarm: writes are failing because no HAProxy can reach the leader
 concerns: |
   exit 1
