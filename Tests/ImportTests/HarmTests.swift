@@ -252,7 +252,7 @@ import Testing
         ).plan
         #expect(
             plan.blockers.contains {
-                $0.object == "postgres-2" && $0.seen == "runs with PGUSER_STANDBY replicator"
+                $0.object == "postgres-2" && $0.seen == "it runs with PGUSER_STANDBY replicator"
             }, "\(plan.blockers)")
     }
 

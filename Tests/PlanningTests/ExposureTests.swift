@@ -44,10 +44,10 @@ extension World {
             plan.notes == [
                 .advice(
                     .portsExposed,
-                    "open on all addresses without a password, so anyone can take over or"
-                        + " delete the cluster: etcd-1,"
-                        + " etcd-2, etcd-3, postgres-1, postgres-2, postgres-3; readable by anyone"
-                        + " who can reach the server: haproxy. To close these ports, apply with"
+                    "these services are open on all addresses without a password, so anyone"
+                        + " can take over or delete the cluster: etcd-1,"
+                        + " etcd-2, etcd-3, postgres-1, postgres-2, postgres-3; these services are"
+                        + " readable by anyone who can reach the server: haproxy. To close these ports, apply with"
                         + " --accept close-ports, which"
                         + " recreates their containers one at a time")
             ])

@@ -171,7 +171,7 @@ extension Concerns {
                 : "postgres.synchronous: { mode: on }"
             return tellOutage(
                 code: .synchronousStandbyMissing, reason,
-                remedy: "to see how to repair a replica, run matriarch plan. To allow writes until"
+                remedy: "run matriarch plan to see how to repair a replica. To allow writes until"
                     + " then, set \(setting) and apply; new rows will then exist on only one server"
             )
         }

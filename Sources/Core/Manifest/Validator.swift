@@ -137,11 +137,11 @@ struct Validator {
         ".storage": "it belongs under backups or supabase",
         "postgres.parameters": "it belongs under postgres.configuration.postgresql",
         "supabase.analytics": logs, "supabase.vector": logs,
-        "supabase.supavisor": "it belongs under services, or use the top-level key pooler instead",
+        "supabase.supavisor": "move it under services, or use the top-level key pooler instead",
         "supabase.db": "remove it: the top-level key postgres declares the database",
     ]
     private static let logs =
-        "it belongs under services, or remove it and read logs with matriarch logs"
+        "move it under services, or remove it and read logs with matriarch logs"
 
     /// Words of compose files for what has another name here.
     private static let ofCompose = [

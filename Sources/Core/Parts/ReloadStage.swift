@@ -56,7 +56,8 @@ struct ReloadStage: Stage {
                 draft.reloads.append(
                     reload(
                         component, files, at: address, formerPlaces,
-                        because: .topology("members have not moved yet"), after: [start]))
+                        because: .topology("the members' connection details have not changed yet"),
+                        after: [start]))
             }
         }
     }
@@ -144,7 +145,8 @@ struct ReloadStage: Stage {
         _ formerPlaces: [ListedMember]
     ) -> Cause? {
         if let told = draft.told[address] {
-            return told.files == files ? nil : .topology("members have moved")
+            return told.files == files
+                ? nil : .topology("the members' connection details have changed")
         }
         guard let shown = situation.node(address.node) else { return nil }
         let differs = FileDifference(situation)

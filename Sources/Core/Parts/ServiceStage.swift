@@ -86,7 +86,9 @@ struct ServiceStage: Stage {
             return [
                 draft.add(
                     "create:\(suffix)", .container(.create, address, role),
-                    because: [.missing("no container of \(address.service) on \(address.node)")],
+                    because: [
+                        .missing("there is no container for \(address.service) on \(address.node)")
+                    ],
                     after: after, done: done)
             ]
         case .present(let container, let changes):
@@ -103,7 +105,8 @@ struct ServiceStage: Stage {
                     draft.blockUnseen(
                         address,
                         expected:
-                            "every \(type(of: wayIn).title) reachable before one of them goes down")
+                            "every \(type(of: wayIn).title) instance to be reachable before one is taken down"
+                    )
                     return []
                 }
                 let kept = situation.blueprint.spec(address)?.ports.map(\.host) ?? []

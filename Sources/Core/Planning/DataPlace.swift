@@ -16,13 +16,13 @@ enum DataPlace {
     /// - Parameter wanted: what the manifest declares of it.
     static func ofMember(_ container: ObservedContainer, wanted: ContainerSpec?) -> DataPlace {
         guard let mount = memberMount(of: container) else {
-            return .lost("has no mount at \(memberData); \(mounts(of: container))")
+            return .lost("it has no mount at \(memberData); \(mounts(of: container))")
         }
         let declared = Set(wanted?.mounts.map(\.target) ?? [])
         if let inner = container.mounts.first(where: {
             $0.target.hasPrefix(memberData + "/") && !declared.contains($0.target)
         }) {
-            return .lost("has part of its data in another mount, \(inner)")
+            return .lost("it has part of its data in another mount, \(inner)")
         }
         let places = ["PGROOT": memberData + "/pgroot", "PGDATA": memberData + "/pgroot/data"]
         for (key, usual) in places.sorted(by: { $0.key < $1.key }) {
@@ -33,7 +33,8 @@ enum DataPlace {
             case nil: break
             }
             if let shown = container.environment[key], !shown.matches(next) {
-                return .lost("has its data in the directory that \(key) specifies, not in \(next)")
+                return .lost(
+                    "it has its data in the directory that \(key) specifies, not in \(next)")
             }
         }
         return .at(mount.source)
@@ -51,7 +52,7 @@ enum DataPlace {
         }
         if let mount { return .at(mount.source) }
         let place = flag ?? (told == nil ? "the image's default directory" : "ETCD_DATA_DIR")
-        return .lost("has its data in \(place), which is not a mount; \(mounts(of: container))")
+        return .lost("it has its data in \(place), which is not a mount; \(mounts(of: container))")
     }
 
     fileprivate static func dataDirectory(in command: [String]) -> String? {
@@ -84,8 +85,8 @@ extension Draft {
                 let wanted = "\(project)_\(name)"
                 block(
                     code: .externalVolume, address,
-                    seen: "has its data in volume \(name), which does not belong to the compose"
-                        + " project \(project)",
+                    seen: "it has its data in volume \(name), which does not belong to the"
+                        + " compose project \(project)",
                     expected:
                         "its data in volume \(wanted), the name that compose uses in this project",
                     remedy: situation.handingOver(address)

@@ -47,10 +47,10 @@ enum Exposures {
         guard !exposures.isEmpty else { return }
         let askNobody = Set(desired.containers().filter(\.isWithoutPassword).map(\.address))
         let takeOver =
-            "open on all addresses without a password, so anyone can take over or delete the"
-            + " cluster: "
-        let privately = "open without a password in the private network: "
-        let answers = "readable by anyone who can reach the server: "
+            "these services are open on all addresses without a password, so anyone can take"
+            + " over or delete the cluster: "
+        let privately = "these services are open without a password in the private network: "
+        let answers = "these services are readable by anyone who can reach the server: "
         let found = Dictionary(grouping: exposures) { address, exposure in
             let isOpen = exposure.ports.contains {
                 $0.isOnEveryAddress && $0.container != ContainerPort.postgres

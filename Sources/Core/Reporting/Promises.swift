@@ -194,7 +194,7 @@ extension Look {
         return Promise(
             code: .checkReplication, promise.name, unseen.isEmpty ? .broken : .unknown,
             late.joined(separator: "; "),
-            remedy: "to find the cause, run: matriarch logs postgres --errors")
+            remedy: "find the cause in the logs: matriarch logs postgres --errors")
     }
 
     private func lag(of member: MemberName) -> String {

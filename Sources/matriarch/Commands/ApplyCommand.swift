@@ -17,8 +17,8 @@ struct ApplyCommand: AsyncParsableCommand {
             lock is taken, apply shows who holds it, since when and why. If that apply hangs, see \
             `matriarch unlock --help`.
 
-            With --yes and without --plan, the plan that is computed once the lock is acquired is \
-            applied. If apply had to wait for the lock, it applies only what remains of the plan \
+            With --yes and without --plan, apply acquires the lock, computes a plan and applies \
+            it. If apply had to wait for the lock, it applies only what remains of the plan \
             that it showed.
 
             After the first interrupt (Ctrl-C or SIGTERM), running steps finish and no new step \

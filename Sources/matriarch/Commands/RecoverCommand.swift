@@ -14,8 +14,8 @@ struct RecoverCommand: AsyncParsableCommand {
             The command shows which transactions each member has that the others lack, and \
             proposes the member whose data to keep. That member is started first and becomes the \
             leader, and the others become its replicas. A data directory that contains additional \
-            transactions is preserved as data.aside-… next to the new one, and so is a copy of \
-            the data that is kept.
+            transactions is preserved as data.aside-… next to the new one. A safety copy of the \
+            chosen member's data is saved in the same way.
 
             With --yes, use --keep to name the member.
 

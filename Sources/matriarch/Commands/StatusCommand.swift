@@ -11,7 +11,7 @@ struct StatusCommand: AsyncParsableCommand {
 
             Exits with 1 if something is down, could not be checked or needs immediate attention. \
             Otherwise it exits with 0, even if there are warnings. With --format prometheus, the \
-            metrics carry the health, and the exit code is always 0.
+            metrics report the health, and the exit code is always 0.
 
             Examples:
 

@@ -4,7 +4,7 @@ import Core
 struct ValidateCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "validate",
-        abstract: "Check manifests for errors, without any server.",
+        abstract: "Check manifests for errors, offline.",
         discussion: """
             Reports all problems at once, each with its location as file:line:column, which \
             editors turn into a link. It is also an error if two clusters have the same name, or \

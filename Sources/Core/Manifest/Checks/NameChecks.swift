@@ -83,7 +83,7 @@ extension Checks {
             let mark = written.isPresent ? written.mark : root["secrets"].keyMark
             let near = Suggestion.nearest(to: name, in: known).map { "did you mean \($0)?" }
             error(
-                mark, "the secret \(name.shown) for Spilo's \(user) user is not declared",
+                mark, "the secret \(name.shown) for Spilo's \(user) account is not declared",
                 expected: "an entry under secrets",
                 hint: near ?? "without it the password would be Spilo's public default")
         }

@@ -59,7 +59,7 @@ extension Checks {
             warn(
                 settings[group][name].keyMark,
                 "postgres.spiloConfiguration.postgresql.\(group).\(name) overrides the command"
-                    + " that backups uses for the WAL archive",
+                    + " that the backups block sets for the WAL archive",
                 hint: "remove it; a backup cannot be restored without archived WAL")
         }
     }

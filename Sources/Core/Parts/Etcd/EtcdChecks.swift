@@ -51,7 +51,7 @@ extension Checks {
         } else if members.count > 2, members.count.isMultiple(of: 2) {
             warn(
                 mark,
-                "etcd has \(members.count) members: they tolerate no more failures than"
+                "etcd has \(members.count) members, which is no more fault-tolerant than"
                     + " \(members.count - 1) members", hint: "use an odd number")
         }
         if desired.isSingleNode { warnOfUnpublishedEtcd() }

@@ -62,7 +62,7 @@ extension Concerns {
         guard let space = situation.etcdSpace(of: member) else { return }
         tell(
             code: .etcdDatabaseNearlyFull, .etcdSpace, .warning, of: .member(member.name.service),
-            "\(member.name) has a database of \(space.size.rounded), and rejects writes at"
+            "\(member.name) has a database of \(space.size.rounded), and will reject writes at"
                 + " its quota of \(space.quota.rounded)",
             remedy: space.canShrink ? Self.room : Self.quota)
     }

@@ -28,7 +28,10 @@ extension EtcdStage {
         for member in members where situation.topology.encryption.lenient.contains(member.node) {
             draft.add(
                 "close-etcd:\(member.name)", .task(CloseEtcd(member: member.name)),
-                because: [.topology("every Patroni instance has its certificate by this step")],
+                because: [
+                    .topology(
+                        "at this point in the plan, Patroni has a certificate on every member")
+                ],
                 in: .members,
                 guards: [.etcdHealthy(besides: [])],
                 done: .etcdMemberHealthy(member.name, isLearner: false),

@@ -76,8 +76,8 @@ struct EtcdUpgrade: Stage {
                 id.rawValue, .task(SaveEtcd(member: source)),
                 because: [
                     .topology(
-                        "a backup before the upgrade to etcd \(new); it stays in the volume, for"
-                            + " etcdutl snapshot restore")
+                        "etcd is backed up before the upgrade to \(new); the snapshot stays in the volume"
+                            + " and can be restored with etcdutl snapshot restore")
                 ],
                 after: after + checks, done: .commandSucceeded)
         }

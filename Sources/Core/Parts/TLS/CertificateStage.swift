@@ -88,7 +88,7 @@ struct CertificateStage: Stage {
             + servers.filter { encryption.lenient.contains($0.name) }.map { name, _ in
                 give(
                     .checkMembers, to: name,
-                    [.topology("every member will have its certificate by this step")],
+                    [.topology("at this point in the plan, every member has its certificate")],
                     after: after)
             }
         EtcdStage(draft).refusePlainClients()

@@ -37,7 +37,8 @@ struct RecoverStage: Stage {
                 seen:
                     "\(whole.map(\.name.rawValue).joined(separator: ", ")) still have"
                     + " their data and are enough for a quorum, but have not formed one",
-                expected: "a majority of the members to have lost their data",
+                expected:
+                    "a majority of the members to have lost their data, which is the only case that recover repairs in etcd",
                 remedy: "Check that these members are running and can reach each other. Run"
                     + " matriarch start, then matriarch apply.")
         }
@@ -153,7 +154,7 @@ struct RecoverStage: Stage {
             "check:\(kept)", .task(OwnTimeline(member: kept, data: data, verb: .check)),
             because: [
                 .topology(
-                    "the other members follow it only if it still has the data that it was chosen for"
+                    "the other members follow it only if it still has the data that was chosen to be kept"
                 )
             ],
             after: order.after, done: .commandSucceeded, limit: .seconds(60))

@@ -62,7 +62,8 @@ struct DatabaseStage: Stage {
 
     private var renewals: [Cause] {
         guard situation.observed.hasUntrustedLookup else { return newPasswords }
-        let cause = "a role that is not a superuser controls \(Pooler.lookUp), which is recreated"
+        let cause =
+            "a role that is not a superuser controls \(Pooler.lookUp), so the function is recreated"
         return [.broken(cause)] + newPasswords
     }
 

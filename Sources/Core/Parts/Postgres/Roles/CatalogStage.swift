@@ -45,8 +45,8 @@ struct CatalogStage: Stage {
         guard let reading = seen else { return [] }
         guard let seen = reading.value else {
             draft.wait(
-                for: "each role and database",
-                "roles and databases could not be read from the leader"
+                for: "roles and databases",
+                "they could not be read from the leader"
                     + " (\(reading.reason ?? "")). Apply again once the leader responds"
             )
             return []

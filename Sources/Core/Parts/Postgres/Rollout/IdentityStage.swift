@@ -65,7 +65,8 @@ struct IdentityStage: Stage {
             guard key == "SCOPE" || shown != nil, shown?.matches(cluster) != true else { continue }
             draft.block(
                 code: .clusterNameMismatch, name,
-                seen: shown.map { "runs with \($0.words(for: key))" } ?? "runs without \(key)",
+                seen: shown.map { "it runs with \($0.words(for: key))" }
+                    ?? "it runs without \(key)",
                 expected: "\(key) \(cluster), the manifest's name",
                 remedy: Self.otherCluster(
                     container.scope, container.directory, situation.desired))
@@ -94,7 +95,7 @@ struct IdentityStage: Stage {
             seen = "the default namespace, \(Postgres.standard.namespace)"
         }
         draft.block(
-            code: .namespaceMismatch, name, seen: "runs with \(seen)",
+            code: .namespaceMismatch, name, seen: "it runs with \(seen)",
             expected: "the namespace \(wanted)",
             remedy: "Set the members' current namespace in postgres.spiloConfiguration. They would"
                 + " not find their cluster in a different namespace.")
@@ -111,14 +112,14 @@ struct IdentityStage: Stage {
         switch container.environment[key] {
         case nil:
             draft.block(
-                code: .etcdV3Required, name, seen: "runs without \(key)",
+                code: .etcdV3Required, name, seen: "it runs without \(key)",
                 expected: "a member that stores its state in etcd through the v3 API",
                 remedy: "Manage the cluster without Matriarch until all members use etcd's v3 API"
                     + " (ETCD3_HOSTS). If Matriarch recreated them one by one now, they would not"
                     + " find each other.")
         case .plain(let text) where !isOurEtcd(text.reveal(), of: name, container):
             draft.block(
-                code: .etcdNotDeclared, name, seen: "runs with \(key) \(text.reveal())",
+                code: .etcdNotDeclared, name, seen: "it runs with \(key) \(text.reveal())",
                 expected: "a server of the etcd that the manifest declares",
                 remedy:
                     "Declare the etcd members that the cluster uses. The PostgreSQL members"
@@ -183,7 +184,7 @@ struct IdentityStage: Stage {
                 container.otherUser(than: postgres) == nil
                 && TextRule.roleName.isMet(by: postgres.replicationUser)
             draft.block(
-                code: .unsupportedUsers, name, seen: "runs with \(user)", expected: expected,
+                code: .unsupportedUsers, name, seen: "it runs with \(user)", expected: expected,
                 remedy: isNamed
                     ? "Set replicationUser: \(postgres.replicationUser) under postgres. The"
                         + " replication user of a running cluster cannot be changed."

@@ -42,8 +42,8 @@ extension MemberStage {
                 "etcd's data is lost, and \(leader) remains the leader only while it can"
                 + " reach every member. To create a new etcd, first stop one replica by running"
                 + " this on \(replica.node):"
-                + " \(situation.desired.compose("stop", replica.name)). Writes will then fail"
-                + " until you apply, a minute later, to recreate etcd. That apply needs"
+                + " \(situation.desired.compose("stop", replica.name)). Writes will then fail."
+                + " Wait a minute, then apply to recreate etcd and resume writes. That apply needs"
                 + " --accept data-loss, because the stopped replica cannot be queried."
         }
         guard Rules.etcdMembers(situation.observed) != nil else {

@@ -111,7 +111,7 @@ struct MemberStage: Stage {
             let names = rest.map(\.name.rawValue).joined(separator: ", ")
             draft.blockUnseen(
                 names, as: "there is no leader, and ",
-                expected: "a leader to clone from, or every server reachable")
+                expected: "a leader to clone from, or every server to be reachable")
             return
         }
         let areLarge = Copies(draft).areLarge

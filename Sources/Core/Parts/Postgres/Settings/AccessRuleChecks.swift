@@ -84,8 +84,8 @@ extension Checks {
         guard !names.isEmpty else { return }
         warn(
             view.keyMark,
-            "\(names.joined(separator: ", ")) would connect without TLS, which"
-                + " \(isRequired ? "tls.clients" : "postgres.environment.\(variable)") refuses",
+            "\(names.joined(separator: ", ")) would connect without TLS, but"
+                + " \(isRequired ? "tls.clients" : "postgres.environment.\(variable)") refuses such connections",
             hint:
                 "remove this key: connections without TLS are then allowed from private networks only"
         )

@@ -107,7 +107,7 @@ extension Checks {
             warn(
                 view[key].keyMark,
                 "\(path).\(key) is \(value) and overrides rollout.failover, which sets it to \(seconds)",
-                hint: "remove this key to use the timing of \(recovery.rawValue)")
+                hint: "remove this key to use the timing of the \(recovery.rawValue) preset")
         }
     }
 
@@ -134,8 +134,8 @@ extension Checks {
                 hint: Self.plainPatroni)
         }
         refuse(
-            view["tags"], "postgres.spiloConfiguration.tags is set by postgres.tags",
-            hint: "move them to postgres.tags")
+            view["tags"], "postgres.spiloConfiguration.tags cannot be declared",
+            hint: "move the tags to postgres.tags")
         accessRules()
     }
 

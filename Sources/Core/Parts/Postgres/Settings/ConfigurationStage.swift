@@ -67,7 +67,7 @@ struct ConfigurationStage {
         // What was patched already and waits for the leader's restart is still to be gone through.
         let lower =
             changes.filter(\.primaryFirst).map(\.cause.description)
-            + shrinking(leader).map { "\($0.description), which waits for \(leader) to restart," }
+            + shrinking(leader).map { "\($0.description) (pending a restart of \(leader))" }
         let recreated = draft.standings.filter { _, standing in
             if case .recreation = standing.need { standing.member.isSound } else { false }
         }.keys.sorted().map(\.rawValue).joined(separator: ", ")
@@ -78,7 +78,7 @@ struct ConfigurationStage {
         draft.block(
             code: .parameterDecreaseMixed,
             "configuration",
-            seen: lower.joined(separator: ", ") + " together with "
+            seen: lower.joined(separator: ", ") + " would be applied together with "
                 + others.joined(separator: ", "),
             expected:
                 "the decreases in a separate apply. A replica stops if the leader has a higher"
@@ -179,7 +179,8 @@ struct ConfigurationStage {
         draft.notes.append(
             .undeclared(
                 object: name.rawValue,
-                what: "a pending restart for \(names.joined(separator: ", ")), which the manifest"
+                what:
+                    "it has a pending restart for \(names.joined(separator: ", ")), which the manifest"
                     + " does not set"))
         return false
     }

@@ -20,7 +20,7 @@ struct CopyingSlots {
             draft.block(
                 code: .slotsNeedWalLevel,
                 "postgres.slots",
-                seen: "new logical slots together with a wal_level change that is not yet in effect"
+                seen: "the manifest adds logical slots, but a wal_level change is not yet in effect"
                     + " on \(leader)",
                 expected:
                     "a leader that can create the slots immediately, because all replicas restart"
