@@ -57,7 +57,7 @@ nodes:
 # The source of each secret: an environment variable, a file, or the output of a command.
 # A secret's value cannot be written in the manifest.
 secrets:
-  superuser:   { env: PGPASSWORD_SUPERUSER }
+  superuser:   { env: SUPERUSER_PASSWORD }
   replication: { file: secrets/replication }        # relative to this file; one trailing newline is removed
   orders:      { env: ORDERS_PASSWORD }             # the password of a role in postgres.roles
   # The Supabase services look up their secrets by these names. The first four are database role passwords.

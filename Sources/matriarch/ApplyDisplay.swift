@@ -100,14 +100,14 @@ final class ApplyDisplay: OperationUser {
             Console.write(
                 ReportText.render(report, names: running.names, style: style), to: stream)
         case .notRecorded(let node):
-            Console.warn(["the history on \(node) could not be written"])
+            Console.complain(["warning: the history on \(node) could not be written"])
         }
     }
 
     private func show(_ look: Look, _ style: Style, accepted: Set<Hazard> = []) {
         let plan = ShownOnce.inThisCommand.withNewNotes(look.plan)
-        Console.show(
-            plan: typed(look.text(of: plan, style, for: goal, accepted: accepted)), on: stream)
+        ShownOnce.inThisCommand.rememberCauses(of: plan, shownOn: stream)
+        Console.show(typed(look.text(of: plan, style, for: goal, accepted: accepted)), on: stream)
     }
 
     private func say(_ sentence: String) {

@@ -1,7 +1,6 @@
 import CShims
 import Glibc
 import Core
-import Synchronization
 
 /// Standard output and errors. A reader that went away ends no apply: what it would have read is
 /// dropped.
@@ -30,15 +29,6 @@ enum Console {
     static func show(_ text: String, on stream: Stream = .output) {
         let columns = isTerminal(stream) ? Int(matriarch_terminal_columns(stream.rawValue)) : 0
         write(text.wrapped(to: columns), to: stream)
-    }
-
-    /// The last plan that was shown on the terminal that also gets the errors, which need not repeat its causes.
-    static let planOnTerminal = Mutex("")
-
-    /// Shows a plan as text.
-    static func show(plan: String, on stream: Stream = .output) {
-        show(plan, on: stream)
-        if isTerminal(stream), isTerminal(.errors) { planOnTerminal.withLock { $0 = plan } }
     }
 
     /// One line each, whatever is in it.

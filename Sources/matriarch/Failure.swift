@@ -1,6 +1,5 @@
 import ArgumentParser
 import Core
-import Synchronization
 
 /// How the program ends. Wrong usage ends with 64, which the argument parser sees to.
 enum Ending: Int32 {
@@ -43,11 +42,8 @@ extension Failure {
 
     init(_ refusal: Refusal, about cluster: ClusterName) {
         let isStopped = if case .stopped = refusal { true } else { false }
-        let reminder = Console.planOnTerminal.withLock {
-            refusal.reminder(about: cluster, after: $0)
-        }
         self.init(
-            reminder.map { [$0] } ?? refusal.lines(about: cluster),
+            refusal.lines(about: cluster),
             ending: isStopped ? .stopped : refusal.isForAPerson ? .refused : .error)
         if case .stopped(let report) = refusal { isFailedStep = report.outcome != .interrupted }
     }

@@ -113,7 +113,7 @@ struct Matriarch: AsyncParsableCommand {
                 try command.run()
             }
         } catch let failure as Failure {
-            Console.complain(failure.lines)
+            Console.complain(ShownOnce.inThisCommand.withoutShownCauses(failure.lines))
             if failure.ending == .usage, !failure.lines.contains(where: { $0.contains("--help") }) {
                 Console.write(Help.pointer(typing: words) + "\n", to: .errors)
             }

@@ -25,7 +25,9 @@ extension OperationOptions {
                 }
                 return true
             } catch let failure as Failure where failure.isFailedStep {
-                Console.warn(["a certificate was not renewed; see the failed steps above"])
+                Console.complain([
+                    "warning: a certificate was not renewed; see the failed steps above"
+                ])
                 return false
             }
         }

@@ -7,21 +7,28 @@ final class ShownOnce: Sendable {
     static let inThisCommand = ShownOnce()
 
     private let shown = Mutex<Set<String>>([])
+    private let causes = Mutex<Set<String>>([])
 
     /// The lines that were not shown before. They count as shown from now on.
     func new(_ lines: [String]) -> [String] { lines.filter(isNew) }
 
-    /// The plan without the notes that were shown before. Notes on what an apply left undone always stay, because
-    /// the plan's last line is derived from them.
+    /// The plan without the informational notes that were shown before.
     func withNewNotes(_ plan: Plan) -> Plan {
         var result = plan
-        result.notes = plan.notes.filter { note in
-            switch note {
-            case .didNotHelp, .leftForLater: true
-            default: isNew("\(plan.cluster): \(note.line)")
-            }
-        }
+        result.notes = plan.notes.filter { !$0.isShownOnce || isNew("\(plan.cluster): \($0.line)") }
         return result
+    }
+
+    /// Remembers the blockers and problems of a plan that was shown on the terminal that also gets the errors.
+    func rememberCauses(of plan: Plan, shownOn stream: Console.Stream) {
+        guard Console.isTerminal(stream), Console.isTerminal(.errors) else { return }
+        causes.withLock { $0.formUnion(plan.refusalCauses) }
+    }
+
+    /// The lines of a failure, with one pointer in place of the causes that are already on the terminal.
+    func withoutShownCauses(_ lines: [String]) -> [String] {
+        let others = causes.withLock { causes in lines.filter { !causes.contains($0) } }
+        return others.count == lines.count ? lines : others + ["see the problems listed above"]
     }
 
     private func isNew(_ text: String) -> Bool { shown.withLock { $0.insert(text).inserted } }

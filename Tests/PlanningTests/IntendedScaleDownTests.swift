@@ -10,11 +10,13 @@ import Testing
         return world
     }
 
-    @Test("must raise no concern")
+    @Test("must raise no alarm in the plan, and must stay visible to monitoring")
     func noConcern() throws {
         let plan = try scaledDown().plan()
         #expect(plan.steps.compactMap(\.removedMember) == ["postgres-3"])
-        #expect(plan.concerns == [])
+        #expect(plan.concerns.map(\.code) == [.scaleDownPending])
+        let text = PlanText.render(PlanReport(plan, in: try scaledDown().look().topology))
+        #expect(!text.contains("attention") && !text.contains("["), "\(text)")
     }
 
     @Test("must leave the member in the status until it is removed")

@@ -182,16 +182,6 @@ package enum DataWork: String, Equatable, Sendable, Codable {
 package enum ContainerState: String, Equatable, Sendable, Codable {
     case created, running, paused, restarting, removing, exited, dead
 
-    /// The state as the predicate of a sentence: `has exited`, `is paused`.
-    var predicate: String {
-        switch self {
-        case .exited: "has exited"
-        case .created: "has not been started"
-        case .removing: "is being removed"
-        case .running, .paused, .restarting, .dead: "is \(rawValue)"
-        }
-    }
-
     /// It ended, or never ran.
     package var isStopped: Bool { [.created, .exited, .dead].contains(self) }
     /// It does not run, or never for long.

@@ -32,17 +32,6 @@ package enum Refusal: Error, Sendable {
         }
     }
 
-    /// A single line for a reader who has just seen the text of a plan; `nil` if that text lacks one of the causes.
-    package func reminder(about cluster: ClusterName, after plan: String) -> String? {
-        let codes = ProblemCode.all(labeling: lines(about: cluster))
-        guard !codes.isEmpty, codes.allSatisfy({ plan.holds($0.label) }) else { return nil }
-        return switch self {
-        case .blocked: "\(cluster): refused because the plan is blocked; see Blockers above"
-        case .down: "\(cluster): the problems listed above need attention"
-        default: nil
-        }
-    }
-
     /// For people: what happened, what was expected, what to do next.
     package func lines(about cluster: ClusterName) -> [String] {
         switch self {
@@ -92,5 +81,13 @@ package enum Refusal: Error, Sendable {
                 "\(cluster): all steps succeeded, but some had no effect: see the notes above"
             ]
         }
+    }
+}
+
+extension Plan {
+    /// The lines in which a refusal would state this plan's blockers and problems.
+    package var refusalCauses: [String] {
+        Refusal.blocked(blockers).lines(about: cluster).dropFirst()
+            + Refusal.down(alarms.map(\.line)).lines(about: cluster)
     }
 }

@@ -38,7 +38,7 @@ struct WebQuestions {
                 let code = container.exitCode.map { " (\($0))" } ?? ""
                 self = .silent(
                     "the container of \(container.service) on \(node) "
-                        + "\(container.state.predicate)\(code)")
+                        + "\(container.state.phrase)\(code)")
             } else if let place {
                 self = .ask(place)
             } else {

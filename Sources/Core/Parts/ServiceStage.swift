@@ -151,7 +151,7 @@ struct ServiceStage: Stage {
     ) -> StepID {
         draft.add(
             "start:\(address.service)@\(address.node)", .container(.start, address, role),
-            because: [.broken("its container \(container.state.predicate)")], after: after,
+            because: [.broken("its container \(container.state.phrase)")], after: after,
             done: done)
     }
 

@@ -132,11 +132,21 @@ extension ProblemCode {
             server.
             """)
 
+    static let scaleDownPending = Self(
+        "scale-down-pending", "A member is waiting to be removed", kinds: [.undeclared],
+        cause: """
+            Matriarch created this member, and the manifest no longer has it. This is expected between lowering \
+            `postgres.replicas` and applying the change. `status` reports it as a warning.
+            """,
+        remedy: """
+            Run `matriarch apply`. If you did not mean to scale down, check that your copy of the manifest is current.
+            """)
+
     static let memberUndeclared = Self(
         "member-undeclared", "A member is not in the manifest", kinds: [.undeclared],
         cause: """
             The cluster has a member that the manifest does not declare. An intended scale-down, \
-            in which the plan removes a member that Matriarch created, is not reported. This \
+            in which the plan removes a member that Matriarch created, is `scale-down-pending`. This \
             concern means that the member was created in another way, that no other server knows \
             it, or that the current plan does not remove it.
 

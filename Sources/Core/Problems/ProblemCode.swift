@@ -4,7 +4,7 @@
 /// but a code keeps its meaning, so scripts and alerts can rely on it. `matriarch explain` and docs/problems.md are
 /// both generated from these values.
 package struct ProblemCode: Hashable, Sendable, CustomStringConvertible {
-    /// Lower-case words joined by hyphens: `replica-lagging`.
+    /// Lower-case words joined by hyphens: `replica-not-streaming`.
     package let id: String
     /// One line without a final period.
     package let title: String

@@ -196,9 +196,13 @@ extension ClusterStatus.Member {
 extension Look {
     /// Members that run, and that the manifest has no place for.
     fileprivate var undeclaredMembers: [(MemberName, NodeName)] {
-        plan.undeclaredMembers.compactMap { name in
-            observed.nodes.first { $0.value.value?.container(name.service) != nil }
-                .map { (name, $0.key) }
+        plan.concerns.compactMap { concern in
+            guard concern.kind == .undeclared, case .member(let name) = concern.object else {
+                return nil
+            }
+            return observed.nodes.first { $0.value.value?.container(name) != nil }.map {
+                (MemberName(name.rawValue), $0.key)
+            }
         }
     }
 }

@@ -61,10 +61,12 @@ package struct PlanReport: Sendable {
 
     private init(_ json: JSONValue) {
         self.json = json
+        // The plan's own step says that the member is removed.
+        let concerns = Concern.all(json).filter { $0.code != .scaleDownPending }
         verdict = ClusterVerdict(
             on: ClusterName(json.text("cluster")),
             json["summary"].flatMap { Health(rawValue: $0.text("health")) } ?? .unknown,
-            Concern.all(json), nodes: (json["nodes"]?.object ?? [:]).keys)
+            concerns, nodes: (json["nodes"]?.object ?? [:]).keys)
         shown = PlanEvidence(json, verdict.causes)
         outline = PlanOutline(shown.steps.map(Step.init))
     }

@@ -5,7 +5,7 @@ extension ProblemCode {
     static let hintInHTML =
         "<p>To look up a code in brackets, run <code>matriarch explain CODE</code>.</p>\n"
 
-    /// The code as it appears in text: `[replica-lagging]`.
+    /// The code as it appears in text: `[member-down]`.
     var label: String { "[\(id)]" }
 
     /// The known codes that label these messages, each once, in order of appearance.

@@ -85,16 +85,22 @@ extension Plan {
     /// The plan without the informational notes that were already shown.
     func omitting(_ shown: [Note]) -> Plan {
         var plan = self
-        plan.notes.removeAll { note in
-            switch note {
-            case .adopted, .undeclared, .advice: shown.contains(note) && !note.json.warnsOfDataLoss
-            case .waiting, .leftForLater, .didNotHelp, .withoutSecrets: false
-            }
-        }
+        plan.notes.removeAll { $0.isShownOnce && shown.contains($0) }
         return plan
     }
 }
 
 extension String {
     var withoutFinalPeriod: String { hasSuffix(".") ? String(dropLast()) : self }
+}
+
+extension Note {
+    /// Whether later plans of the same command leave the note out. Warnings of data loss, and notes on what is left
+    /// undone, belong to each plan.
+    package var isShownOnce: Bool {
+        switch self {
+        case .adopted, .undeclared, .advice: !json.warnsOfDataLoss
+        case .waiting, .leftForLater, .didNotHelp, .withoutSecrets: false
+        }
+    }
 }

@@ -108,7 +108,7 @@ extension Rules {
             case (.running, nil), (.running, .healthy): return .holds
             case (.running, .starting): return .wait("\(address) is starting")
             case (.running, .unhealthy): return .wait("\(address) is unhealthy")
-            case (let state, _): return .wait("\(address) \(state.predicate)")
+            case (let state, _): return .wait("\(address) \(state.phrase)")
             }
         }
     }

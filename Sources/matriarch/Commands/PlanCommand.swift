@@ -23,7 +23,7 @@ enum PlanFormat: String, ExpressibleByArgument, CaseIterable {
             }
         // The lines of files are shown as they are.
         let isForReading = self == .text && plans.allSatisfy(\.files.isEmpty)
-        isForReading ? Console.show(plan: typed(text)) : Console.write(text)
+        isForReading ? Console.show(typed(text)) : Console.write(text)
     }
 }
 
@@ -170,6 +170,9 @@ struct PlanCommand: AsyncParsableCommand {
             format.print(
                 planned.map(\.told), unplanned, style: color.style(of: .output),
                 withManifest: !Console.isForOneReader, typed: manifest.typed)
+            for one in planned where format == .text {
+                ShownOnce.inThisCommand.rememberCauses(of: one.look.plan, shownOn: .output)
+            }
         }
         for text in planned.compactMap({ policy?.text(on: $0.look, manifest: $0.manifest) })
         where !text.isEmpty {

@@ -28,6 +28,6 @@ world:
         {"copies": 0}
         2026-12-22 22:14:03.123 UTC,,,28,,6b,8,,,,0,FATAL,55000,"could not start WAL streaming: ERROR:  can no longer access replication slot ""postgres_3""",,
 run: script -qec 'stty cols 500; matriarch plan cluster.yaml' /dev/null
-has: the problems listed above need attention
+has: see the problems listed above
 check: out.count("can no longer access replication slot") == 1
 exit: 1

@@ -43,7 +43,7 @@ extension EtcdStage {
                     draft.add(
                         "start:\(address.service)@\(address.node)",
                         .container(.start, address, .etcd(member.name)),
-                        because: [.broken("its container \(container.state.predicate)")],
+                        because: [.broken("its container \(container.state.phrase)")],
                         after: after, done: healthy)
                 ]
             } else if isLearner {

@@ -121,7 +121,7 @@ struct EtcdStage: Stage {
                 .container(.start, address, .etcd(EtcdName(address.service.rawValue))),
                 because: [
                     .broken(
-                        "its container \(container.state.predicate). etcd has no quorum, and may need"
+                        "its container \(container.state.phrase). etcd has no quorum, and may need"
                             + " this member's vote before the member can be removed")
                 ],
                 after: draft.prepared, done: .commandSucceeded)

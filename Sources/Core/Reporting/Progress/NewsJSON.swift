@@ -84,7 +84,7 @@ package struct NewsJSON: Sendable {
         case .stepFinished(let id, let outcome, let duration):
             step(id, outcome.key, outcome.reason, duration)
         case .interruptReceived:
-            ["event": .string("stopping"), "reason": .string("interrupted")]
+            ["event": .string("stopping"), "reason": .string("asked to stop")]
         case .withdrawn(let reason): ["event": .string("stopping"), "reason": .string(reason)]
         }
     }

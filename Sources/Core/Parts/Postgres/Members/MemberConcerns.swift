@@ -171,10 +171,17 @@ extension Concerns {
         }
     }
 
-    /// Reports members that are not in the manifest, except those of an intended scale-down.
+    /// Reports members that are not in the manifest.
     func strangers() {
-        for member in situation.leaving.compactMap({ situation.live[$0] })
-        where !isScaledDown(member.name) {
+        for member in situation.leaving.compactMap({ situation.live[$0] }) {
+            guard !isScaledDown(member.name) else {
+                tell(
+                    code: .scaleDownPending, .undeclared, .warning,
+                    of: .member(member.name.service),
+                    "\(member.name) on \(member.node) is no longer in the manifest, and the next apply removes it"
+                )
+                continue
+            }
             tell(
                 code: .memberUndeclared, .undeclared, .warning, of: .member(member.name.service),
                 "\(member.name) exists on \(member.node) but is not in the manifest",
@@ -197,18 +204,5 @@ extension Step {
     /// The PostgreSQL member whose container this step removes.
     var removedMember: MemberName? {
         if case .container(.remove, _, .postgres(let name)) = action { name } else { nil }
-    }
-}
-
-extension Plan {
-    /// The members that exist but are not in the manifest, whether or not they are a concern.
-    var undeclaredMembers: [MemberName] {
-        let reported = concerns.compactMap { concern -> MemberName? in
-            guard concern.kind == .undeclared, case .member(let name) = concern.object else {
-                return nil
-            }
-            return MemberName(name.rawValue)
-        }
-        return Set(reported + steps.compactMap(\.removedMember)).sorted()
     }
 }
