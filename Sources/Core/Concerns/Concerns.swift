@@ -72,7 +72,7 @@ package final class Concerns: Stage {
         tell(
             code: .clusterDataMissing, .cluster, .critical, of: cluster,
             "a cluster existed here, but all of its data is missing",
-            remedy: "if a disk is not mounted on \(places), mount it and restart docker there."
+            remedy: "if a disk is not mounted on \(places), mount it and restart Docker there."
                 + " Otherwise restore from the backups: matriarch restore --to latest --in-place")
     }
 
@@ -88,7 +88,7 @@ package final class Concerns: Stage {
                 "Patroni cannot reach etcd and is keeping the leader running in failsafe mode",
                 remedy: Rules.etcdMembers(observed) == nil
                     ? "find out why etcd is not responding: matriarch logs etcd --errors"
-                    : "see what is blocking the repair: matriarch plan")
+                    : "to see what is blocking the repair, run: matriarch plan")
         }
     }
 
@@ -246,7 +246,7 @@ package final class Concerns: Stage {
             tell(
                 code: .processCrashed, .crash, .warning, of: object,
                 "\(object) has exited \(container.restartCount) times, most recently"
-                    + " \(Duration.rounded(seconds: uptime)) ago, and docker restarted it",
+                    + " \(Duration.rounded(seconds: uptime)) ago, and was restarted by Docker",
                 remedy: "check the log: matriarch logs \(container.service)@\(node) --errors")
         }
     }

@@ -77,7 +77,7 @@ extension Concerns {
         let key = PermanentSlots.key(in: configuration)
         if let reader, situation.inMaintenance[reader.node] != nil {
             let end =
-                "\(reader.name) needs that WAL after its maintenance. When the maintenance"
+                "keep the slot, because \(reader.name) needs that WAL to catch up. When the maintenance"
                 + " is finished, run: \(Maintenance.end(on: reader.node))"
             return MaintenanceSlots.names(in: configuration).contains(slot.name)
                 ? end
@@ -88,19 +88,20 @@ extension Concerns {
         }
         // Patroni keeps those of members on replicas, too, and makes them again.
         if !slot.isRead, member != health.leader, health.leader != nil {
-            return "if \(slot.name) is no longer needed on \(member), drop it there: matriarch psql"
+            return
+                "if the slot \(slot.name) is no longer needed on \(member), drop it: matriarch psql"
                 + " --member \(member) -- -c \"SELECT pg_drop_replication_slot('\(slot.name)')\""
         }
         if let reader {
-            return "\(reader.name) needs that WAL; find out why it is behind: matriarch logs"
+            return "find out why \(reader.name), which needs that WAL, is behind: matriarch logs"
                 + " \(reader.name) --errors"
         }
-        if slot.isRead { return "find out why the consumer of \(slot.name) is behind" }
+        if slot.isRead { return "find out why the consumer of the slot \(slot.name) is behind" }
         // Patroni makes a permanent one again.
         return PermanentSlots.all(in: configuration)[slot.name] != nil
-            ? "if \(slot.name) is no longer needed, remove it from postgres.slots, set"
+            ? "if the slot \(slot.name) is no longer needed, remove it from postgres.slots, set"
                 + " postgres.configuration.\(key).\(slot.name) to null, and apply"
-            : "if \(slot.name) is no longer needed, drop it in matriarch psql: SELECT"
+            : "if the slot \(slot.name) is no longer needed, open matriarch psql and run: SELECT"
                 + " pg_drop_replication_slot('\(slot.name)')"
     }
 
@@ -131,7 +132,7 @@ struct DiskRoom {
     var path: String?
     var free: ByteCount
     var size: ByteCount?
-    var place: String { path.map { "in \($0)" } ?? "in docker's data directory" }
+    var place: String { path.map { "in \($0)" } ?? "in Docker's data directory" }
 
     static func all(on node: ObservedNode?) -> [DiskRoom] {
         guard let node else { return [] }

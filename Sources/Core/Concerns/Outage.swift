@@ -55,7 +55,7 @@ extension Concerns {
             tellOutage(
                 code: .replicasTooFarBehind, "there is no leader, and \(reason)",
                 remedy:
-                    "bring the old leader back if its data still exists. If it is lost, see what"
+                    "bring the old leader back if its data still exists. Otherwise, check how much data"
                     + " a promotion would lose: matriarch recover --dry-run")
             return
         }
@@ -172,7 +172,7 @@ extension Concerns {
             return tellOutage(
                 code: .synchronousStandbyMissing, reason,
                 remedy: "run matriarch plan to see how to repair a replica. To allow writes until"
-                    + " then, set \(setting) and apply; new rows will then exist on only one server"
+                    + " then, set \(setting) and apply. New rows will exist on only one server"
             )
         }
         let waiting = health[leader].activity?.unconfirmed ?? 0
@@ -182,7 +182,7 @@ extension Concerns {
         guard waiting > (isConfirmed ? 1 : 0) else { return false }
         return tellOutage(
             code: .synchronousStandbyMissing,
-            "no synchronous standby has confirmed \(plural(waiting, "commit")) on \(leader)",
+            "\(leader) is waiting for a synchronous standby to confirm \(plural(waiting, "commit"))",
             remedy: "check the replicas' logs: matriarch logs postgres --errors")
     }
 

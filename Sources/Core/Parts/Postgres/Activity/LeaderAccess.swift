@@ -128,7 +128,7 @@ extension Draft {
         }
         block(
             code: .cannotCloneLeader, member, seen: reason,
-            expected: "two working replication connections to the leader, which a clone needs",
+            expected: "two working replication connections to the leader, as required for cloning",
             remedy:
                 "\(cure ?? "Fix that first, then") try again. Until then the member keeps its data."
         )

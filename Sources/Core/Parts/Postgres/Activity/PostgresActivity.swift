@@ -200,7 +200,7 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
         var text: String {
             let since =
                 seconds.map { "for \(Duration.rounded(seconds: $0))" } ?? "since it was created"
-            return "has archived no WAL \(since), and \(file) is waiting"
+            return "has not archived any WAL \(since), and the file \(file) is still pending"
         }
 
         /// A new cluster's log begins with this file.

@@ -87,10 +87,11 @@ extension Concerns {
         func tell(_ level: Concern.Level, _ open: PostgresActivity.OpenTransaction) {
             self.tell(
                 code: .longTransaction, .transaction, level, of: .member(name.service),
-                "a transaction by \(open.user) (\(open.application)) on \(name) has been"
+                "a transaction by the role \(open.user) (\(open.application)) on \(name) has been"
                     + " open for \(Duration.rounded(seconds: open.seconds))"
                     + (level == .critical ? waiting : ""),
-                remedy: "if the transaction is not needed, terminate it in matriarch psql"
+                remedy:
+                    "if the transaction is not needed, open matriarch psql and terminate its session"
                     + (open.pid.map { ": SELECT pg_terminate_backend(\($0))" } ?? ""))
         }
         if let blocker = activity.blocker { tell(.critical, blocker) }
@@ -103,11 +104,11 @@ extension Concerns {
         self.tell(
             code: .preparedTransaction, .prepared, prepared.isWaitedFor ? .critical : .warning,
             of: .member(name.service),
-            "the prepared transaction \(prepared.name) in \(prepared.database) has held its"
+            "the prepared transaction \(prepared.name) in the database \(prepared.database) has held its"
                 + " locks for \(Duration.rounded(seconds: prepared.seconds))"
                 + (prepared.isWaitedFor ? waiting : ""),
-            remedy: "check with its owner, then run COMMIT PREPARED or ROLLBACK PREPARED in"
-                + " matriarch psql, in the database \(prepared.database)")
+            remedy: "check with the transaction's owner. Then open matriarch psql, connect to the"
+                + " database \(prepared.database), and run COMMIT PREPARED or ROLLBACK PREPARED")
     }
 
     /// Some clusters let autovacuum wait for long: then as many are used as they want.
@@ -160,7 +161,8 @@ extension Concerns {
             code: .customCertificateExpiring, .certificate,
             left.map { $0 < 3 * 86_400 } == true ? .critical : .warning,
             of: .member(name.service), "the certificate of \(name) expires on \(end)",
-            remedy: "replace the files in ssl_cert_file and ssl_key_file on \(name), then reload"
+            remedy:
+                "replace the files that ssl_cert_file and ssl_key_file point to on \(name), then reload"
                 + " PostgreSQL")
     }
 }
@@ -171,7 +173,7 @@ extension PostgresActivity.Numbers {
     /// VACUUM gives back none that somebody may still need.
     func remedy(_ activity: PostgresActivity) -> String {
         let holders = [
-            activity.oldest.map { "the transaction by \($0.user) (\($0.application))" },
+            activity.oldest.map { "the transaction by the role \($0.user) (\($0.application))" },
             activity.prepared.map { "the prepared transaction \($0.name)" },
             activity.idleSlot.map { "the replication slot \($0.name)" },
         ].compactMap(\.self)

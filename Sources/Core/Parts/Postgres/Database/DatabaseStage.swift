@@ -63,7 +63,7 @@ struct DatabaseStage: Stage {
     private var renewals: [Cause] {
         guard situation.observed.hasUntrustedLookup else { return newPasswords }
         let cause =
-            "a role that is not a superuser controls \(Pooler.lookUp), so the function is recreated"
+            "the function \(Pooler.lookUp) is recreated, because a non-superuser role controls it"
         return [.broken(cause)] + newPasswords
     }
 
@@ -72,7 +72,7 @@ struct DatabaseStage: Stage {
             role, services in
             let users = services.sorted().map(\.rawValue).joined(separator: ", ")
             return .topology(
-                "the password of \(role) is set to the current value of its secret, for use by \(users)"
+                "the password of the role \(role) is set to the current value of its secret, for use by \(users)"
             )
         }
     }

@@ -54,11 +54,12 @@ extension DatabaseText {
         let isForImage = note.image == image.text || !dependsOnImage && note.image == nil
         switch note.revision {
         case 1 where hasSupabase:
-            return "anon and the other API roles can become superuser through extensions such as"
+            return
+                "the role anon and the other API roles can become superuser through extensions such as"
                 + " set_user. This step revokes that access"
         case 2 where hasRealtime && note.realtime == nil:
             return
-                "the schema, roles and publication for realtime are missing. This step also creates"
+                "the schema, roles and publication for the realtime service are missing. This step also creates"
                 + " event triggers that notify the rest service of new tables, and adds the"
                 + " extensions to the database's search_path"
         case 2 where refusesUnfiltered:
@@ -77,7 +78,7 @@ extension DatabaseText {
                 + " service rejects a DELETE or UPDATE without a filter"
         default:
             return
-                "newer PostgreSQL images prevent realtime from reading the WAL unless its"
+                "newer PostgreSQL images prevent the realtime service from reading the WAL unless its"
                 + " output plugin is explicitly allowed. This step allows the plugin"
         }
     }

@@ -47,22 +47,23 @@ enum MajorVersion {
                     ?? situation.topology.majorVersion
             else { continue }
             let name = member.name.rawValue
-            let seen = "it runs PostgreSQL \(version)"
+            let seen = "this member runs PostgreSQL \(version)"
             if let held = held(by: spec.image), !held.contains(version) {
                 draft.block(
                     code: .majorVersionMismatch, name, seen: seen,
                     expected: "an image that includes that version; \(spec.image) includes"
                         + " \(held.lowerBound) to \(held.upperBound)",
-                    remedy: "A new image cannot upgrade the data to another major version. Use an"
-                        + " image from spilo-\(version) to spilo-\(version + 4).")
+                    remedy:
+                        "Use an image from spilo-\(version) to spilo-\(version + 4). A new image"
+                        + " cannot upgrade the data to another major version.")
             }
             if case .known(let text)? = spec.environment["PGVERSION"], text.reveal() != "\(version)"
             {
                 draft.block(
                     code: .majorVersionMismatch, name, seen: seen,
                     expected: "PGVERSION \(version), not \(text)",
-                    remedy: "PGVERSION cannot upgrade the data to another major version. Remove"
-                        + " PGVERSION from the manifest, or set it to \(version).")
+                    remedy: "Remove PGVERSION from the manifest, or set it to \(version). Changing"
+                        + " PGVERSION does not upgrade the data to another major version.")
             }
         }
     }

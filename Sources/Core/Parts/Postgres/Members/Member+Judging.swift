@@ -11,7 +11,7 @@ extension Member {
         }
         if answer.role.leads {
             return answer.serves
-                ? .leads : notStreaming("is the leader, but \(answer.state.phrase)")
+                ? .leads : notStreaming("is the leader, but PostgreSQL \(answer.state.phrase)")
         }
         guard let leader else {
             if let unseenLeader, answer.serves {

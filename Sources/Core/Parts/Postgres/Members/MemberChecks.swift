@@ -10,7 +10,8 @@ extension Checks {
             error(
                 view["replicas"].mark,
                 "postgres.replicas is \(postgres.replicas), but \(pinned) members are pinned",
-                expected: "at least \(pinned - 1), or fewer entries under postgres.members",
+                expected:
+                    "postgres.replicas to be at least \(pinned - 1), or fewer entries under postgres.members",
                 hint: "postgres.replicas does not count the leader")
         }
         if view["replicas"].int == 0 {

@@ -137,7 +137,7 @@ extension Concerns {
             of: .member(leader.service),
             "if \(leader) fails now, no replica can be promoted"
                 + " (\(reasons.joined(separator: "; ")))",
-            remedy: isOnItsWay ? nil : "repair or add a replica: matriarch plan shows how")
+            remedy: isOnItsWay ? nil : "repair or add a replica. To see how, run: matriarch plan")
     }
 
     /// Each move ends all sessions. Planned ones are among them.
@@ -186,7 +186,7 @@ extension Concerns {
                 code: .memberUndeclared, .undeclared, .warning, of: .member(member.name.service),
                 "\(member.name) exists on \(member.node) but is not in the manifest",
                 remedy:
-                    "to see how it is removed, run matriarch plan. To keep \(member.name),"
+                    "run matriarch plan to review the member's removal. To keep \(member.name),"
                     + " raise postgres.replicas")
         }
     }

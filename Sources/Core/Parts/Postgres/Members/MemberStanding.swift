@@ -58,7 +58,8 @@ struct MemberStanding {
                         "its container keeps restarting (\(container.restartCount) times)")
                 ])
         case .removing: return .patience("its container is being removed")
-        case .paused: return .patience("its container is paused (to unpause it: matriarch start)")
+        case .paused:
+            return .patience("its container is paused (run matriarch start to unpause it)")
         case .running: return needWhileItRuns(container)
         }
     }
@@ -95,7 +96,7 @@ struct MemberStanding {
         case .unreachable(let reason):
             if member.isStreamedTo {
                 return .patience(
-                    "its Patroni is not responding, but it is streaming from the leader")
+                    "it is streaming from the leader, but its Patroni is not responding")
             }
             if situation.areAllMembersSilent, !isNew || !changes.isEmpty {
                 return .patience(
@@ -110,7 +111,7 @@ struct MemberStanding {
             case .possible where member.lastState != .inArchiveRecovery, .none: break
             case .seen, .told, .possible:
                 return .patience(
-                    "Patroni lists it as starting or recovering, but it is not responding yet")
+                    "it is not responding yet, and Patroni lists it as starting or recovering")
             }
             return isNew
                 ? .patience("it started less than a minute ago and is not responding yet")
@@ -130,8 +131,9 @@ struct MemberStanding {
         }
         // S2: as long as it says that it leads, it is Patroni's to start, stop or replace.
         if health.leaders.contains(place.name) {
-            return "\(reason). Patroni recovers from this automatically (if its log stops growing,"
-                + " run on \(place.node): \(situation.desired.compose("restart", place.name)))"
+            return
+                "\(reason). Patroni normally recovers automatically. If the log shows no progress,"
+                + " run on \(place.node): \(situation.desired.compose("restart", place.name))"
         }
         if let leader = health.leading, !leader.serves {
             return "\(reason), because \(leader.name) is not accepting connections yet"
@@ -166,11 +168,11 @@ struct MemberStanding {
         switch member.recovery {
         case .told where !isNew && [.starting, .restarting, .stopping].contains(state):
             return .patience(
-                "\(cause) (if it makes no progress, run on \(place.node):"
-                    + " \(situation.desired.compose("stop", place.name)); then apply)")
+                "\(cause). If it makes no progress, stop it and apply again. To stop it, run on \(place.node):"
+                    + " \(situation.desired.compose("stop", place.name))")
         case .possible where state == .inArchiveRecovery:
             return .patience(
-                "\(cause) (if it makes no progress: matriarch rebuild \(place.name))")
+                "\(cause). If it makes no progress, run: matriarch rebuild \(place.name)")
         case .seen, .told: return .patience("\(cause)")
         case .possible where isNew, .none where isNew: return .patience("\(cause)")
         case .possible, .none: break
@@ -184,7 +186,7 @@ struct MemberStanding {
             : .patience(
                 "\(cause), and no replica is streaming from"
                     + " \(situation.health.leader ?? ""). Check the network, the settings and the"
-                    + " disks before you rebuild it")
+                    + " disks before you rebuild this member")
     }
 
     /// Whether its data may be the matter. Where others stream, it is this one. Where nobody does,

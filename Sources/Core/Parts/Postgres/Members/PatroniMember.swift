@@ -97,7 +97,7 @@ package enum MemberState: Hashable, Sendable {
     /// For people, after the member's name.
     var phrase: String {
         switch self {
-        case .unknown: "is not answering Patroni's queries in time"
+        case .unknown: "is not answering Patroni in time"
         case .startFailed: "failed to start"
         case .restartFailed: "failed to restart"
         case .stopFailed: "failed to stop"

@@ -44,7 +44,7 @@ struct Successors {
         let most = max(maximumLagOnFailover, maxLag)
         let lag = ByteCount(max(0, end.distance(since: here)))
         return lag > most
-            ? "it lacks \(lag.rounded) of WAL, more than maximum_lag_on_failover" : nil
+            ? "it is \(lag.rounded) behind, which exceeds maximum_lag_on_failover" : nil
     }
 
     /// Patroni promotes no replica that lacks more WAL than this.
@@ -60,13 +60,13 @@ struct Successors {
         }.map(\.name).sorted()
         let lags = candidates.compactMap { name in
             health.lagBehindLastLeader(name).flatMap {
-                $0 > maximumLagOnFailover ? "\(name) lacks \($0.rounded)" : nil
+                $0 > maximumLagOnFailover ? "\(name) by \($0.rounded)" : nil
             }
         }
         guard observed.configuration?.value != nil, !lags.isEmpty, lags.count == candidates.count
         else { return nil }
-        return "the replicas are too far behind to be promoted (\(lags.joined(separator: ", ")) of"
-            + " WAL; maximum_lag_on_failover is \(maximumLagOnFailover.rounded))"
+        return "the replicas are too far behind to be promoted (\(lags.joined(separator: ", "));"
+            + " maximum_lag_on_failover is \(maximumLagOnFailover.rounded))"
     }
 
     /// Those first whose servers have room, of those the ones that are not far behind, then the highest

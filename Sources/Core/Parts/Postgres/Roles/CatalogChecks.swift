@@ -13,7 +13,7 @@ extension Checks {
             {
                 error(
                     view.keyMark,
-                    "the database \(name) can't be \(isDropped ? "dropped" : "declared"): the cluster needs it"
+                    "the database \(name) cannot be \(isDropped ? "dropped" : "declared"): the cluster needs it"
                 )
             }
             named.append(("postgres.databases.\(name).owner", view["owner"]))
@@ -69,7 +69,7 @@ extension Checks {
         } else if Catalog.Right.writes.group(of: name).utf8.count > 63 {
             error(
                 item.mark,
-                "\(path) names a database whose name is too long to be used in reads or writes",
+                "\(path) names a database whose name is too long for the keys reads and writes",
                 expected: "at most 56 characters")
         }
     }
@@ -79,13 +79,14 @@ extension Checks {
         let path = "postgres.roles.\(name)"
         guard AccessRules(of: desired) == nil else {
             return error(
-                view.keyMark, "\(path) sets from or tls, but the manifest declares a custom pg_hba",
+                view.keyMark,
+                "\(path) sets the key from or tls, but the manifest declares a custom pg_hba",
                 hint: "add the rule to the custom pg_hba instead, or remove the custom pg_hba")
         }
         guard let from = role.from, !from.isEmpty else { return }
         let mark = view["from"].keyMark
         guard from.contains(RoleRules.servers) else {
-            let hint = "add \(RoleRules.servers) to the from list"
+            let hint = "add the value \(RoleRules.servers) to the role's from list"
             if let user = desired.services(of: role).first {
                 error(mark, "\(path).from locks out the service \(user.name)", hint: hint)
             } else if desired.haproxy != nil,
@@ -99,7 +100,7 @@ extension Checks {
             } else if desired.haproxy != nil {
                 warn(
                     mark,
-                    "\(name) can log in only on the members' own ports, because connections"
+                    "the role \(name) can log in only on the members' own ports, because connections"
                         + " through HAProxy\(desired.pooler == nil ? "" : " and PgBouncer") come from"
                         + " a server's address",
                     hint: "to allow those connections too, \(hint)")
@@ -122,9 +123,10 @@ extension Checks {
         else { return }
         warn(
             mark,
-            "\(name) can log in from anywhere that can reach HAProxy, because HAProxy hides the"
+            "the role \(name) can log in from anywhere that can reach HAProxy, because HAProxy hides the"
                 + " client's address",
-            hint: "use firewall.clients to restrict HAProxy to the networks listed in from")
+            hint: "use firewall.clients to restrict HAProxy to the networks in the role's from list"
+        )
     }
 }
 

@@ -43,8 +43,8 @@ extension CatalogStage {
         where !names.isEmpty {
             causes.append(
                 .topology(
-                    "\(names.abridged): no longer in the manifest, but kept with \(what). To"
-                        + " remove it, write \(names[0]): drop"))
+                    "the manifest no longer lists \(names.abridged); each is kept with \(what). To"
+                        + " remove one, set its value to drop, as in \(names[0]): drop"))
         }
         guard !causes.isEmpty else { return }
         _ = add("let-go", LetGo(roles: roles, databases: databases), causes, after: last)
@@ -71,7 +71,7 @@ extension CatalogStage {
             "role \(name)", seen: "the role \(found.abridged)",
             expected: "a role without objects or privileges",
             remedy:
-                "In each of these databases, use matriarch psql to run REASSIGN OWNED BY"
+                "Open matriarch psql in each of these databases and run REASSIGN OWNED BY"
                 + " \"\(name)\" TO another role, then DROP OWNED BY \"\(name)\".")
         return nil
     }
@@ -92,10 +92,10 @@ extension CatalogStage {
                 "role \(name)",
                 seen:
                     "the role's from and tls restrictions would be removed while it can still log in",
-                expected: "that removing a role does not widen its access",
+                expected: "logins to be disabled before the restrictions are removed",
                 remedy:
-                    "First write \(name): { login: false }, and apply. To remove the"
-                    + " restrictions and still allow logins, write \(name): {} and apply.")
+                    "First set \(name): { login: false } and apply. To remove the"
+                    + " restrictions and still allow logins, set \(name): {} and apply.")
         }
     }
 }

@@ -107,7 +107,7 @@ struct CatalogStage: Stage {
         else { return }
         draft.advise(
             code: .roleNoinherit,
-            "\(name) has NOINHERIT, so the privileges from reads and writes may have no effect."
+            "the role \(name) has NOINHERIT, so the privileges that its reads and writes keys grant may have no effect."
                 + " To fix this, run: ALTER ROLE \"\(name)\" INHERIT")
     }
 
@@ -153,12 +153,12 @@ struct CatalogStage: Stage {
         {
             causes.append(
                 .topology(
-                    "roles with reads or writes are granted their privileges, including on future tables"
+                    "the declared read and write privileges are granted, including on future tables"
                 ))
         } else if found?.lacking != 0 {
             causes.append(
                 .missing(
-                    "privileges on some tables or schemas differ from the declared reads and writes"
+                    "privileges on some tables or schemas differ from the declared read and write privileges"
                 ))
         }
         return causes

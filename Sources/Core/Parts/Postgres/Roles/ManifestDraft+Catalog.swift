@@ -32,7 +32,7 @@ extension ManifestDraft {
         for name in ["admin", "cron_admin", "robot_zmon", "zalandos"]
         where seen.roles[name]?.login == true {
             note(
-                "Spilo sets NOLOGIN on \(name) at every switchover: use another role for the"
+                "Spilo sets NOLOGIN on the role \(name) at every switchover: use another role for the"
                     + " applications that log in as \(name)",
                 at: ["postgres"])
         }

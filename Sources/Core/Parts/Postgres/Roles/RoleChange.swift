@@ -17,7 +17,8 @@ struct RoleChange: Hashable, Sendable {
         let seen = seen ?? ObservedCatalog.Role()
         if let secret = role.password, isNew || mark != nil && mark != seen.mark {
             getsPassword = true
-            causes.append(.topology("\(name) gets the secret \(secret) as its password"))
+            causes.append(
+                .topology("the password of the role \(name) is set from the secret \(secret)"))
         }
         func differs(_ field: String, _ old: String, _ new: String) {
             if old != new { causes.append(.field("\(name).\(field)", from: old, to: new)) }
@@ -27,7 +28,7 @@ struct RoleChange: Hashable, Sendable {
         }
         // A password implies a login, so a review has to show the exception (S8).
         if isNew, getsPassword, role.mayLogIn == false {
-            causes.append(.topology("\(name) cannot log in"))
+            causes.append(.topology("the role \(name) cannot log in"))
         }
         let limits = [seen.connections, role.connections].map { $0.map(String.init) ?? "(any)" }
         differs("connections", limits[0], limits[1])

@@ -60,11 +60,12 @@ struct ColdStart {
         let (desired, observed) = (draft.situation.desired, draft.situation.observed)
         if desired.etcd.isOfOthers, Rules.etcdMembers(observed) == nil {
             draft.block(
-                code: .externalEtcdUnavailable, "etcd", seen: "it is not responding to Matriarch",
+                code: .externalEtcdUnavailable, "etcd",
+                seen: "Matriarch gets no response from etcd",
                 expected: "access to etcd, to make \(name) the leader",
                 remedy: desired.hasClosedEtcd
-                    ? "Matriarch has no credentials for this etcd. Restore a copy alongside"
-                        + " the cluster, or use patronictl."
+                    ? "Use patronictl, or restore a copy alongside the cluster. Matriarch"
+                        + " has no credentials for this etcd."
                     : "Repair etcd first. Matriarch does not manage an external etcd.")
         }
         run(

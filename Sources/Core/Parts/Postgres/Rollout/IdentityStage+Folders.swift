@@ -21,7 +21,7 @@ extension IdentityStage {
             seen: "the members' data location has changed: " + moved.joined(separator: "; "),
             expected: "the locations in \(project.directory)/\(Project.composePath)",
             remedy:
-                "Someone ran docker compose with a different file, possibly an old one. To"
+                "Choose which data to keep: docker compose was run with a different, possibly old, file. To"
                 + " return to the previous data, first stop all members by running this on each"
                 + " server: cd \(project.directory) && docker compose stop. Only when all are"
                 + " down, run this on each server: docker compose up -d. A member that starts"
@@ -60,7 +60,8 @@ extension IdentityStage {
         }
         draft.block(
             code: .projectDirectoryMismatch, project.name,
-            seen: "it runs from \(folder) on \(nodes.map(\.rawValue).joined(separator: ", "))",
+            seen:
+                "the project runs from \(folder) on \(nodes.map(\.rawValue).joined(separator: ", "))",
             expected: "the manifest's project directory, \(project.directory)",
             remedy: "Set project: { name: \(project.name), directory: \(folder) } in the manifest."
                 + " With a different directory, your compose file would remain in effect alongside"

@@ -25,11 +25,12 @@ struct IdentityStage: Stage {
         {
             draft.block(
                 code: .etcdNotDeclared, leader,
-                seen: "it is the leader, but the project has no etcd",
+                seen: "this member is the leader, but the compose project has no etcd",
                 expected: "the etcd that the members use, declared in etcd.members",
-                remedy: "The members would not find their cluster in a new etcd. If they use an"
-                    + " external etcd, declare it instead of etcd.image and etcd.members: etcd: {"
-                    + " endpoints: [HOST:PORT] }.")
+                remedy:
+                    "If the members use an external etcd, replace etcd.image and etcd.members with"
+                    + " etcd: { endpoints: [HOST:PORT] }. They would not find their cluster"
+                    + " in a new etcd.")
         }
     }
 
@@ -52,9 +53,9 @@ struct IdentityStage: Stage {
         let lines = scope.map { desired.lines(for: $0, in: desired.project.name, directory) } ?? []
         let next =
             lines.isEmpty
-            ? "set the manifest's name to the cluster name that the members use"
-            : "set \(lines.joined(separator: ", and ")) in the manifest"
-        return "Matriarch does not rename a running cluster: \(next). If the manifest describes a"
+            ? "Set the manifest's name to the cluster name that the members use"
+            : "Set \(lines.joined(separator: " and ")) in the manifest"
+        return "\(next), because a running cluster cannot be renamed. If the manifest describes a"
             + " different cluster, give it a different compose project."
     }
 
@@ -65,8 +66,8 @@ struct IdentityStage: Stage {
             guard key == "SCOPE" || shown != nil, shown?.matches(cluster) != true else { continue }
             draft.block(
                 code: .clusterNameMismatch, name,
-                seen: shown.map { "it runs with \($0.words(for: key))" }
-                    ?? "it runs without \(key)",
+                seen: shown.map { "this member runs with \($0.words(for: key))" }
+                    ?? "this member runs without \(key)",
                 expected: "\(key) \(cluster), the manifest's name",
                 remedy: Self.otherCluster(
                     container.scope, container.directory, situation.desired))
@@ -95,9 +96,10 @@ struct IdentityStage: Stage {
             seen = "the default namespace, \(Postgres.standard.namespace)"
         }
         draft.block(
-            code: .namespaceMismatch, name, seen: "it runs with \(seen)",
+            code: .namespaceMismatch, name, seen: "this member runs with \(seen)",
             expected: "the namespace \(wanted)",
-            remedy: "Set the members' current namespace in postgres.spiloConfiguration. They would"
+            remedy:
+                "Set the members' current namespace in postgres.spiloConfiguration. The members would"
                 + " not find their cluster in a different namespace.")
     }
 
@@ -112,14 +114,14 @@ struct IdentityStage: Stage {
         switch container.environment[key] {
         case nil:
             draft.block(
-                code: .etcdV3Required, name, seen: "it runs without \(key)",
+                code: .etcdV3Required, name, seen: "this member runs without \(key)",
                 expected: "a member that stores its state in etcd through the v3 API",
                 remedy: "Manage the cluster without Matriarch until all members use etcd's v3 API"
                     + " (ETCD3_HOSTS). If Matriarch recreated them one by one now, they would not"
                     + " find each other.")
         case .plain(let text) where !isOurEtcd(text.reveal(), of: name, container):
             draft.block(
-                code: .etcdNotDeclared, name, seen: "it runs with \(key) \(text.reveal())",
+                code: .etcdNotDeclared, name, seen: "this member runs with \(key) \(text.reveal())",
                 expected: "a server of the etcd that the manifest declares",
                 remedy:
                     "Declare the etcd members that the cluster uses. The PostgreSQL members"
@@ -184,7 +186,8 @@ struct IdentityStage: Stage {
                 container.otherUser(than: postgres) == nil
                 && TextRule.roleName.isMet(by: postgres.replicationUser)
             draft.block(
-                code: .unsupportedUsers, name, seen: "it runs with \(user)", expected: expected,
+                code: .unsupportedUsers, name, seen: "this member runs with \(user)",
+                expected: expected,
                 remedy: isNamed
                     ? "Set replicationUser: \(postgres.replicationUser) under postgres. The"
                         + " replication user of a running cluster cannot be changed."
@@ -204,7 +207,7 @@ struct IdentityStage: Stage {
             }
             draft.block(
                 code: .clusterNameMismatch, name,
-                seen: "Patroni reports that it belongs to the cluster \(scope)",
+                seen: "Patroni reports that this member belongs to the cluster \(scope)",
                 expected: "the cluster \(situation.desired.name)",
                 remedy: Self.otherCluster(
                     scope, situation.container(of: name)?.directory, situation.desired))
@@ -221,8 +224,8 @@ struct IdentityStage: Stage {
                 + systems.sorted { $0.key < $1.key }
                 .map { "\($0.key) has system identifier \($0.value)" }.joined(separator: ", "),
             expected: "one system identifier",
-            remedy: "These members are not copies of the same database. Run patronictl list to see"
-                + " which cluster each one belongs to. Give members of another cluster their own"
+            remedy: "Run patronictl list to see which cluster each member belongs to, because they"
+                + " are not copies of the same database. Give members of another cluster their own"
                 + " compose project.")
     }
 
@@ -258,9 +261,10 @@ struct IdentityStage: Stage {
                 code: .memberOnUndeclaredServer, name,
                 seen: "\(seen), but its container is not on any server in the manifest",
                 expected: "every member on a server that is in the manifest",
-                remedy: "Add its server back to nodes. Then pin members to the other servers or"
-                    + " lower replicas, and apply: that removes the member. Then remove the server"
-                    + " from nodes.")
+                remedy:
+                    "Add the member's server back under nodes. To remove the member, pin members to the other servers or"
+                    + " lower postgres.replicas, and apply. Only then remove the server"
+                    + " from the manifest.")
         }
     }
 }

@@ -97,13 +97,13 @@ extension Draft {
         } else if let transaction, transaction.isDump {
             advise(
                 code: .backupInProgress,
-                "\(name): a dump by \(transaction.user) is running, and \(ends)")
+                "\(name): a dump by the role \(transaction.user) is running, and \(ends)")
         }
         if let transaction, !transaction.isDump {
             let time = Duration.rounded(seconds: transaction.seconds)
             advise(
                 code: .sessionsTerminated,
-                "\(name): a transaction by \(transaction.user) (\(transaction.application))"
+                "\(name): a transaction by the role \(transaction.user) (\(transaction.application))"
                     + " has been open for \(time), and this plan will abort it")
         }
     }

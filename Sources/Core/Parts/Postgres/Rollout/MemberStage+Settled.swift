@@ -33,7 +33,7 @@ extension MemberStage {
 
     private var wayOutOfFailsafe: String {
         guard let leader = situation.health.leader else {
-            return "The leader has stepped down. Wait a minute, then run plan again."
+            return "Wait a minute, then run matriarch plan again. The leader has stepped down."
         }
         if EtcdStage(draft).isFresh,
             let replica = situation.topology.members.first(where: { $0.name != leader })
@@ -50,9 +50,9 @@ extension MemberStage {
             return "Find out why etcd is not responding and repair it, then try again."
         }
         return
-            "etcd is responding. If it was recreated, restart every member, starting with"
+            "If etcd was recreated, restart every member, starting with"
             + " the leader. On the leader's server, run:"
             + " \(situation.desired.compose("restart", leader)). Otherwise, check the network"
-            + " between the members and etcd."
+            + " between the members and etcd, because etcd itself is responding."
     }
 }

@@ -34,7 +34,7 @@ struct MemberStage: Stage {
             draft.advise(
                 code: .planAgain,
                 "PostgreSQL is not changed until etcd is back and Patroni's failsafe mode"
-                    + " has ended. Then run plan again")
+                    + " has ended. Then run matriarch plan again")
             return false
         }
         _ = isSettled()
@@ -69,10 +69,10 @@ struct MemberStage: Stage {
         }
         draft.block(
             code: .standbyCluster, situation.desired.name,
-            seen: "it is a standby of another cluster (standby_cluster)",
+            seen: "this cluster is a standby of another cluster (standby_cluster)",
             expected: "a cluster with its own writable leader",
             remedy:
-                "Manage it without Matriarch until it is promoted (patronictl edit-config -s"
+                "Manage the cluster without Matriarch until it is promoted (patronictl edit-config -s"
                 + " standby_cluster=null). Then try again.")
     }
 
@@ -130,7 +130,7 @@ struct MemberStage: Stage {
     /// The leader may have no log any more that reaches back to it.
     private static func oldData(of member: MemberName) -> Cause {
         .topology(
-            "it reuses the data that an earlier \(member) left in its volume. If it then"
+            "the member reuses the data that an earlier \(member) left in the volume. If the member"
                 + " fails to stream, rebuild it: matriarch rebuild \(member)")
     }
 
@@ -156,8 +156,8 @@ struct MemberStage: Stage {
                 seen: "the project has existing volumes: \(strange.joined(separator: ", "))",
                 expected: "no volumes before a new cluster is created",
                 remedy:
-                    "No container uses them. If they hold a cluster's data, start its containers"
-                    + " and try again: Matriarch adopts it. If not, remove them (docker volume"
+                    "If these volumes hold a cluster's data, start that cluster's containers"
+                    + " and try again, so that Matriarch adopts it. Otherwise, remove the unused volumes (docker volume"
                     + " rm).")
         }
         return draft.blockers.isEmpty
@@ -205,8 +205,8 @@ struct MemberStage: Stage {
                 seen: "the members' data volumes exist, but etcd has no record of the cluster",
                 expected: "both etcd's data and members' data, or neither",
                 remedy:
-                    "Without etcd, Matriarch cannot tell which member has the newest data. Restore"
-                    + " etcd's volume, or move the members' volumes away.")
+                    "Restore etcd's volume, or move the members' volumes away. Without etcd,"
+                    + " Matriarch cannot tell which member has the newest data.")
             return
         }
         for member in members {

@@ -49,9 +49,10 @@ struct NewEtcdStage {
         if let stranger = situation.leaving.first {
             draft.block(
                 code: .scaleDownWithoutLeader, stranger,
-                seen: "there is no leader, and the manifest declares fewer members",
-                expected: "only declared members, because this member may have the newest data",
-                remedy: "If it belongs to the cluster, leave it in the manifest until there is a"
+                seen: "this member is not in the manifest, and there is no leader",
+                expected: "the member to stay in the manifest, because it may have the newest data",
+                remedy:
+                    "If the member belongs to the cluster, leave it in the manifest until there is a"
                     + " leader. If not, move it to another compose project.")
             return false
         }
@@ -119,11 +120,13 @@ struct NewEtcdStage {
         if !readable.isEmpty {
             draft.advise(
                 code: .possibleDataLoss,
-                "matriarch recover --dry-run shows whether \(first.name) lacks any data that"
-                    + " exists on \(readable.joined(separator: ", "))")
+                "\(first.name) may be missing data that exists on"
+                    + " \(readable.joined(separator: ", ")). To check, run: matriarch recover --dry-run"
+            )
         }
         draft.advise(
-            code: .planAgain, "run plan again once there is a leader, to see any remaining changes")
+            code: .planAgain,
+            "run matriarch plan again once there is a leader, to see any remaining changes")
     }
 
     private func runs(_ member: PlacedMember) -> Bool {

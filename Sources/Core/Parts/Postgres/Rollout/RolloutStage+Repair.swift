@@ -61,11 +61,13 @@ extension RolloutStage {
         to member: PlacedMember, _ container: ObservedContainer, _ causes: [Cause]
     ) {
         let name = member.name
-        let way = " If its data is the cause, replace the data: apply with --accept data-loss."
+        let way =
+            " If the member's data is damaged, re-clone it by applying with --accept data-loss."
         guard !blamesChange(member, container, causes, otherwise: way) else { return }
         if let reason = situation.health.whyItCannotCopy(name) {
             return draft.advise(
-                code: .cannotCloneLeader, "\(name): its data is not replaced, because \(reason)")
+                code: .cannotCloneLeader,
+                "\(name): this plan does not re-clone the member, because \(reason)")
         }
         let loss =
             whatOnlyItMayHold(name) ?? "its data is replaced with a fresh copy from the leader"
@@ -117,13 +119,13 @@ extension RolloutStage {
         let why = causes.map { "\($0)" }.joined(separator: ", ")
         draft.block(
             code: .changeBreaksMember, member.name,
-            seen: "\(why), and it has a change that \(other) does not have yet: \(what)",
+            seen: "\(why) after this change: \(what) (not yet applied to \(other))",
             expected: "this member to be streaming before the others are changed",
             // Docker's pause between two tries grows to a minute.
             remedy: (container.state == .restarting
-                ? "If its server or network was down, the member restarts within a minute; try"
-                    + " again then. " : "")
-                + "Read its log on \(member.node)"
+                ? "If the server or its network was down, wait a minute for the member to restart and try"
+                    + " again. " : "")
+                + "Read the member's log on \(member.node)"
                 + " (\(situation.desired.compose("logs", member.name)); the PostgreSQL log is"
                 + " in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put"
                 + " the old value into the manifest (null for a setting that had none), and apply."
@@ -169,13 +171,13 @@ extension RolloutStage {
             let fields = standing.changes.map(\.field).joined(separator: ", ")
             return draft.wait(
                 for: member.name,
-                "\(reason). The change to its \(fields) is postponed until the member is healthy"
+                "\(reason). Changes to \(fields) are postponed until the member is healthy"
                     + (comesBack ? ", as are steps that take other members down" : ""))
         }
         draft.advise(
             code: .memberLeftAlone,
-            "\(member.name): \(reason); this plan does not change the member"
-                + (comesBack ? ", and takes no other member down until it is healthy" : ""))
+            "\(member.name): this plan skips the member because \(reason)"
+                + (comesBack ? ". No other member is taken down until this member is healthy" : ""))
     }
 }
 

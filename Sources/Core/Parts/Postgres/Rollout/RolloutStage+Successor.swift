@@ -114,7 +114,7 @@ extension RolloutStage {
             return draft.block(
                 code: .synchronousStandbyOnSameServer, leader,
                 seen:
-                    "it is the leader, and its synchronous standby \(standby) is on the same server",
+                    "this member is the leader, and its synchronous standby \(standby) is on the same server",
                 expected:
                     "a synchronous standby on another server, because Patroni only switches"
                     + " over to a synchronous standby",
@@ -122,7 +122,7 @@ extension RolloutStage {
         }
         draft.block(
             code: .noSwitchoverCandidate, leader,
-            seen: "it is the leader, and no member on another server can be promoted"
+            seen: "this member is the leader, and no member on another server can be promoted"
                 + situation.successors.whoMayNotLead,
             expected: "a healthy replica on another server",
             remedy: "Repair or add a replica, or stop the whole cluster: matriarch stop.")

@@ -96,7 +96,7 @@ struct RolloutStage: Stage {
         guard let change, situation.topology.members.count == 1, situation.live.count == 1 else {
             draft.block(
                 code: .noSwitchoverCandidate, name,
-                seen: "it is the leader, and no other member can be promoted"
+                seen: "this member is the leader, and no other member can be promoted"
                     + situation.successors.whoMayNotLead,
                 expected: "a healthy replica that is eligible for promotion",
                 remedy: "Repair or add a replica, then try again.")
@@ -163,7 +163,8 @@ struct RolloutStage: Stage {
                 .topology(
                     "\(preferred) is the preferred leader"
                         + (isChosen
-                            ? "" : "; skipped if it is not the synchronous standby by then")
+                            ? ""
+                            : "; this step is skipped if \(preferred) is not the synchronous standby by then")
                 )
             ],
             isOptional: !isChosen)
@@ -180,9 +181,9 @@ struct RolloutStage: Stage {
         }
         if let stuck { return "The switchover is postponed until \(stuck) is streaming" }
         if !isChosen, !disturbsMembers || isNeverSynchronous(preferred) {
-            return "The switchover is postponed until it is the synchronous standby"
+            return "The switchover is postponed until \(preferred) is the synchronous standby"
         }
-        return situation.keepsLeader ? "The next apply switches over to it" : nil
+        return situation.keepsLeader ? "The next apply switches over to \(preferred)" : nil
     }
 
     /// S4: while something is unknown, nothing may lower redundancy.

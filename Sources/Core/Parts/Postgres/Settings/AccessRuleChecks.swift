@@ -10,7 +10,7 @@ extension Checks {
         if !rules.letIn("postgres", to: ["all", "postgres", "sameuser"], from: .socket) {
             error(
                 list.keyMark,
-                "\(path) does not let Patroni log in through the local socket, so no cluster can"
+                "\(path) does not let Patroni log in through the local socket, so the cluster cannot"
                     + " start",
                 expected: "the rule: local all all trust")
         }

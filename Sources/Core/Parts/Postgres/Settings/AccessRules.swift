@@ -106,7 +106,7 @@ extension Draft {
             else { continue }
             let origin = AccessRules.Origin.server(address, isOwn: true)
             let seen =
-                "pg_hba has no rule for docker's network on \(node), which includes \(address)"
+                "pg_hba has no rule for Docker's network on \(node), which includes \(address)"
             if members.count > 1, !rules.letIn(user, to: ["replication"], from: origin) {
                 block(
                     code: .hbaBlocksReplication,

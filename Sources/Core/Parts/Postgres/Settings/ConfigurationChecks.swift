@@ -95,7 +95,7 @@ extension Checks {
             view[place].mark,
             "\(path) has ttl \(ttl), loop_wait \(wait) and retry_timeout \(retry)",
             expected: "loop_wait + 2 × retry_timeout to be at most ttl",
-            hint: "write ttl: \(wait + 2 * retry)")
+            hint: "set ttl: \(wait + 2 * retry)")
     }
 
     /// Times that win over those of `rollout.recovery`, and do not fit it.

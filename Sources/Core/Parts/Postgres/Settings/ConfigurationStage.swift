@@ -81,10 +81,12 @@ struct ConfigurationStage {
             seen: lower.joined(separator: ", ") + " would be applied together with "
                 + others.joined(separator: ", "),
             expected:
-                "the decreases in a separate apply. A replica stops if the leader has a higher"
-                + " value, so the leader must restart first for a decrease, but last for any other"
+                "decreases to be applied separately, because the leader must restart"
+                + " first for a decrease but last for any other"
                 + " change",
-            remedy: "Apply in two steps: first the decreases, then the other changes.")
+            remedy:
+                "Apply in two steps: first the decreases, then the other changes. A replica stops if its value is lower than the leader's."
+        )
     }
 
     func patch() {
@@ -180,7 +182,7 @@ struct ConfigurationStage {
             .undeclared(
                 object: name.rawValue,
                 what:
-                    "it has a pending restart for \(names.joined(separator: ", ")), which the manifest"
+                    "the member has a pending restart for \(names.joined(separator: ", ")), which the manifest"
                     + " does not set"))
         return false
     }

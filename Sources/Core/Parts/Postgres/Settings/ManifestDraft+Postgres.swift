@@ -185,7 +185,7 @@ extension ManifestDraft {
         if own.first != "postgres" { own.removeAll { $0 == "postgres" } }
         if own.count > 1 {
             note(
-                "postgres.database was set to the largest of \(own.joined(separator: ", "))."
+                "postgres.database was set to the largest of the databases \(own.joined(separator: ", "))."
                     + " Matriarch prepares that database and leaves the others unchanged",
                 at: ["postgres", "database"])
         }

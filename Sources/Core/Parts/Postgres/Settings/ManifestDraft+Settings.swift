@@ -11,7 +11,7 @@ extension ManifestDraft {
     mutating func configuration() -> ManifestTree.Field? {
         guard var settings = observed.configuration?.value?.object else {
             note(
-                "postgres.configuration was not imported, because no Patroni returned its"
+                "postgres.configuration was not imported, because no member returned Patroni's"
                     + " dynamic configuration", at: ["postgres"])
             return nil
         }

@@ -58,9 +58,9 @@ extension Draft {
             code: .slotsKeyConflict,
             "postgres.slots",
             seen: "Patroni's configuration also defines slots under \(key), so Patroni would ignore"
-                + " the key slots",
+                + " postgres.slots",
             expected: "all slots in one place",
-            remedy: "Declare the slots from \(key) in postgres.slots, and set"
+            remedy: "Move the slots from \(key) to postgres.slots, and set"
                 + " postgres.configuration.\(key) to null.")
     }
 

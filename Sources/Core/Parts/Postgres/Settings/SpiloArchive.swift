@@ -57,7 +57,7 @@ extension Observed {
             })
         else { return nil }
         return
-            "with its current settings, cloning \(member) waits for WAL archiving, which is failing"
+            "with the current settings, \(member) cannot be cloned while WAL archiving is failing"
             + (failure.reason.map { ": \($0)" } ?? "")
     }
 }
