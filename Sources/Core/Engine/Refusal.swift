@@ -64,17 +64,17 @@ package enum Refusal: Error, Sendable {
         case .lockLost(let node): ["\(cluster): \(node.lockLost); nothing was changed"]
         case .unseen(let objects, let isReviewed):
             [
-                "\(cluster): not everything could be checked: \(objects.joined(separator: ", "))"
+                "\(cluster): the following could not be checked: \(objects.joined(separator: ", "))"
                     + (isReviewed
-                        ? ". The reviewed plan could therefore not be confirmed. Nothing was changed;"
-                            + " run this command again when they are reachable" : "")
+                        ? ". Nothing was changed, because the reviewed plan could not be verified."
+                            + " Run this command again when they are reachable" : "")
             ]
         case .stopped: ["\(cluster): the apply stopped before all steps were completed"]
         case .remains(let goal):
             [
                 "\(cluster): all steps succeeded, but the changes above are still pending"
                     + (goal == .manifest
-                        ? ". Run apply again. If they remain, report a bug" : "")
+                        ? ". Run apply again. If the changes are still pending, report a bug" : "")
             ]
         case .withoutEffect:
             [

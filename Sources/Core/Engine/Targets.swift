@@ -45,16 +45,17 @@ extension Look {
         }
         if parts.count == 2, let elsewhere = try? places(called: parts[0]) {
             let places = elsewhere.map { "\($0.service)@\($0.node)" }.joined(separator: ", ")
-            throw UnknownName(text: "\(parts[1]) has no \(parts[0]); choose from \(places)")
+            throw UnknownName(
+                text: "\(parts[0]) was not found on \(parts[1]); choose from \(places)")
         }
         let names =
             Set(containers.keys.map(\.service.rawValue)).subtracting(["postgres", "etcd"]).sorted()
             + ["postgres", "etcd"]
         let near = Suggestion.nearest(to: parts[0], in: names)
         throw UnknownName(
-            text: "\(topology.desired.name) has no \(word)"
+            text: "\(topology.desired.name) has no member or service named \(word)"
                 + (near.map { "; did you mean \($0)?" }
-                    ?? "; it has \(names.joined(separator: ", "))"))
+                    ?? "; choose from \(names.joined(separator: ", "))"))
     }
 
     private func restart(of address: ContainerAddress) throws(UnknownName) -> Goal.Restart {
@@ -71,7 +72,7 @@ extension Look {
         case .known(let node):
             guard let started = node.container(address.service)?.startedAt else {
                 throw UnknownName(
-                    text: "\(address) has no container; to create it: matriarch apply")
+                    text: "\(address) has no container; run matriarch apply to create it")
             }
             return .container(address, since: started)
         case .unreachable(let reason): throw UnknownName(text: reason)
@@ -121,7 +122,8 @@ extension Look {
     package func present() throws(UnknownName) -> MemberName {
         if let leader { return leader }
         if plan.isAbsent {
-            throw UnknownName(text: "the cluster does not exist yet; to create it: matriarch apply")
+            throw UnknownName(
+                text: "the cluster does not exist yet; run matriarch apply to create it")
         }
         throw UnknownName(
             text: unseen.isEmpty

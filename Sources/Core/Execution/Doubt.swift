@@ -26,7 +26,7 @@ extension Traits {
     func missingTrace(since before: Observed?, seeing now: Observed) -> String? {
         guard let trace, let target else { return nil }
         guard let was = before?.nodes[target.node]?.value else {
-            return "it is not known which container of \(target) ran before"
+            return "the previous container of \(target) is unknown"
         }
         let server = now.server(target.node)
         if let reason = server.reason { return reason }

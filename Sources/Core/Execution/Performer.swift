@@ -43,7 +43,7 @@ struct Performer: Sendable {
             case .unreachable(let reason):
                 return .notStarted("\(command.summary): \(node) is unreachable: \(reason)")
             case .unknownOutcome(let reason):
-                return .unknown("\(command.summary) on \(node): its outcome is unknown: \(reason)")
+                return .unknown("\(command.summary) on \(node): the outcome is unknown: \(reason)")
             }
         }
     }
@@ -58,7 +58,7 @@ struct Performer: Sendable {
             case .unreachable(let reason):
                 return .notStarted("\(call.summary): Patroni is unreachable: \(reason)")
             case .unknownOutcome(let reason):
-                return .unknown("\(call.summary): its outcome is unknown: \(reason)")
+                return .unknown("\(call.summary): the outcome is unknown: \(reason)")
             }
         }
     }
@@ -134,8 +134,8 @@ extension CommandResult {
                 + " To find out which, run on \(node): ss -ltnp; docker ps"
         }
         return
-            "another container uses this port. To find out which, run on \(node): docker ps. If none"
-            + " does, docker has kept the port reserved since a power failure: stop the cluster on that server"
+            "another container uses this port. To find it, run docker ps on \(node). If no container"
+            + " is listed with the port, docker has a stale reservation from a power failure. To clear it, stop the cluster on that server"
             + " (matriarch maintain), run docker compose down in the project directory (this keeps"
             + " the volumes), restart docker, run \(Maintenance.end(on: node)), and apply again"
     }

@@ -215,7 +215,7 @@ package struct Run: Sendable {
         var resolved: Set<StepID> = []
         for step in plan.steps {
             if let missing = step.after.first(where: { !resolved.contains($0) }) {
-                return "\(step.id) comes after \(missing), which is not before it in the plan"
+                return "\(step.id) depends on \(missing), which is not an earlier step of the plan"
             }
             resolved.insert(step.id)
         }

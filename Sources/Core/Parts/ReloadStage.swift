@@ -115,8 +115,8 @@ struct ReloadStage: Stage {
         for address in waysInThatLose(leader) {
             draft.block(
                 code: .proxyWouldLoseLeader, address,
-                seen: "its ports or mounts change, so it is recreated last. Until then it could not"
-                    + " reach \(leader), the next leader, at its new address",
+                seen: "this service is recreated last because its ports or mounts change, and until"
+                    + " then it cannot reach the next leader, \(leader), at the new address",
                 expected: "the leader to stay reachable for clients",
                 remedy: "Apply in two steps: first without the new ports and mounts of"
                     + " \(address.service), then with them.")

@@ -37,9 +37,9 @@ struct ServiceStage: Stage {
         for name in lockedOut.sorted() {
             draft.wait(
                 for: name,
-                "the password of its database role has not been set yet. Setting it"
-                    + " requires a leader, all servers to be reachable, and Patroni's failsafe"
-                    + " mode to be inactive")
+                "the password of its database role has not been set yet. It can"
+                    + " only be set when there is a leader, all servers are reachable, and"
+                    + " Patroni is not in failsafe mode")
         }
         for service in Self.ordered(situation.desired.services)
         where !lockedOut.contains(service.name) {

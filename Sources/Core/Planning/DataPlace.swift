@@ -22,7 +22,7 @@ enum DataPlace {
         if let inner = container.mounts.first(where: {
             $0.target.hasPrefix(memberData + "/") && !declared.contains($0.target)
         }) {
-            return .lost("it has part of its data in another mount, \(inner)")
+            return .lost("part of its data is in a separate mount, \(inner)")
         }
         let places = ["PGROOT": memberData + "/pgroot", "PGDATA": memberData + "/pgroot/data"]
         for (key, usual) in places.sorted(by: { $0.key < $1.key }) {
@@ -34,7 +34,7 @@ enum DataPlace {
             }
             if let shown = container.environment[key], !shown.matches(next) {
                 return .lost(
-                    "it has its data in the directory that \(key) specifies, not in \(next)")
+                    "its data is in the directory set by \(key), not in \(next)")
             }
         }
         return .at(mount.source)
@@ -52,7 +52,7 @@ enum DataPlace {
         }
         if let mount { return .at(mount.source) }
         let place = flag ?? (told == nil ? "the image's default directory" : "ETCD_DATA_DIR")
-        return .lost("it has its data in \(place), which is not a mount; \(mounts(of: container))")
+        return .lost("its data is in \(place), which is not a mount; \(mounts(of: container))")
     }
 
     fileprivate static func dataDirectory(in command: [String]) -> String? {
@@ -85,10 +85,10 @@ extension Draft {
                 let wanted = "\(project)_\(name)"
                 block(
                     code: .externalVolume, address,
-                    seen: "it has its data in volume \(name), which does not belong to the"
+                    seen: "its data is in the volume \(name), which does not belong to the"
                         + " compose project \(project)",
                     expected:
-                        "its data in volume \(wanted), the name that compose uses in this project",
+                        "the data in the project's own volume, \(wanted)",
                     remedy: situation.handingOver(address)
                         + "Stop the container and copy the data (docker volume create"
                         + " \(wanted); docker run --rm -v \(name):/from:ro -v \(wanted):/to"

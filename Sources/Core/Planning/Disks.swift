@@ -138,7 +138,7 @@ extension Draft {
         let mayMove = key != "etcd.dataPath" || members.count > 2
         advise(
             code: .dataPathNotApplied,
-            "\(key) applies to new members only, so the \(what) of \(names) stays where it is"
+            "\(key) applies to new members only, so the existing \(what) of \(names) is not moved"
                 + (mayMove ? ". To move \(first), see docs/changes.md" : ""))
     }
 }

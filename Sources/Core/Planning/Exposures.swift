@@ -17,8 +17,8 @@ enum Exposures {
             if !plain.isEmpty {
                 draft.advise(
                     code: .plaintextRestricted,
-                    "after this apply, only clients in private networks can connect without"
-                        + " TLS to: \(plain)")
+                    "after this apply, these services accept connections without TLS only from"
+                        + " private networks: \(plain)")
             }
             return
         }
@@ -47,9 +47,9 @@ enum Exposures {
         guard !exposures.isEmpty else { return }
         let askNobody = Set(desired.containers().filter(\.isWithoutPassword).map(\.address))
         let takeOver =
-            "these services are open on all addresses without a password, so anyone can take"
+            "these services listen on all addresses without a password, so anyone can take"
             + " over or delete the cluster: "
-        let privately = "these services are open without a password in the private network: "
+        let privately = "these services are reachable from the private network without a password: "
         let answers = "these services are readable by anyone who can reach the server: "
         let found = Dictionary(grouping: exposures) { address, exposure in
             let isOpen = exposure.ports.contains {

@@ -35,7 +35,7 @@ extension Draft {
                 code: .imageDigestUnknown,
                 "the registry returned no digest for"
                     + " \(silent.sorted().map(\.text).joined(separator: ", ")), so apply will"
-                    + " pull whichever image has that name at the time. Check the image name")
+                    + " pull whatever the tag points to at that time. Check the image name")
         }
         return pins
     }

@@ -149,10 +149,10 @@ private struct PlacementSolver {
             if let existing = live[pin.name], existing.node != pin.node {
                 block(
                     code: .memberCannotMove, pin.name.rawValue, seen: "it runs on \(existing.node)",
-                    expected: "it to run on \(pin.node), where the manifest pins it",
-                    remedy: "A member cannot be moved to another server. Pin a member with a new"
-                        + " name to \(pin.node), apply, then remove \(pin.name) from the"
-                        + " manifest.")
+                    expected: "the member on \(pin.node), as pinned in the manifest",
+                    remedy: "Add a member with a new name on \(pin.node), apply, then remove"
+                        + " \(pin.name) from the manifest. An existing member cannot be moved"
+                        + " to another server.")
             }
             let ports = pin.ports ?? live[pin.name]?.ports ?? freePorts(on: pin.node)
             place(PlacedMember(name: pin.name, node: pin.node, ports: ports, pin: pin))
@@ -177,7 +177,7 @@ private struct PlacementSolver {
                     seen: "only \(member.node) lists this member, and "
                         + unknownNodes.map(\.rawValue).joined(separator: ", ")
                         + " could not be checked",
-                    expected: "another server to list it too, because \(member.node) is not in"
+                    expected: "confirmation from a second server, because \(member.node) is not in"
                         + " postgres.nodes",
                     remedy: "Make the server reachable, then try again.")
             } else {
@@ -245,8 +245,8 @@ private struct PlacementSolver {
                     seen: "\(unknownNodes.map(\.rawValue).joined(separator: ", "))"
                         + " could not be checked",
                     expected: "\(desired.postgres.memberCount) members",
-                    remedy: "Members may already be running there. Make the server reachable,"
-                        + " then try again.")
+                    remedy: "Make the server reachable, then try again. Members may already be"
+                        + " running there.")
                 return
             }
             place(PlacedMember(name: nextName(), node: node, ports: freePorts(on: node)))

@@ -86,7 +86,7 @@ extension Draft {
                     + " recreated etcd container will not listen",
                 expected: "this member to be recreated together with etcd",
                 remedy:
-                    "Add --accept close-ports, or change the members' image or environment in the same edit."
+                    "Add --accept close-ports, or change the members' image or environment in the same apply."
             )
         }
     }

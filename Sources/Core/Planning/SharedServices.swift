@@ -71,7 +71,7 @@ struct SharedServices {
                     ? "several members use this compose service name: \(seen)"
                     : "this compose service runs the member \(seen)",
                 expected: "the manifest to declare each member with its service name",
-                remedy: "These members belong to the cluster and do not need to be stopped."
+                remedy: "Leave these members running, because they belong to the cluster."
                     + " Declare them under \(isEtcd ? "etcd" : "postgres").members:"
                     + " \(lines.joined(separator: ", "))")
         }

@@ -38,8 +38,8 @@ extension Rules {
                 activity.isOnOtherTimeline, let complaint = activity.complaint
             {
                 return .failing(
-                    "\(member) does not start: \(complaint). It would have to follow"
-                        + " another member's timeline. To continue from its own data, run"
+                    "\(member) cannot start: \(complaint). Starting would require following"
+                        + " another member's timeline. To continue from its own data instead, run"
                         + " matriarch recover --keep \(member)",
                     patience: .zero)
             }

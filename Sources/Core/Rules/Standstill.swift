@@ -30,9 +30,9 @@ extension Rules {
             // Its clients still read there, and it may become the leader.
             if member.activity?.isKnown == true {
                 return .failing(
-                    "there is no leader, and \(name) may become the leader: PostgreSQL is"
-                        + " working there, although Patroni is not responding. Check that"
-                        + " Patroni's port is reachable. If Patroni hangs, restart it on its"
+                    "there is no leader, but \(name) may become the leader: its PostgreSQL"
+                        + " is running, although its Patroni is not responding. Check that"
+                        + " Patroni's port is reachable. If Patroni hangs, run on that"
                         + " server: "
                         + topology.desired.compose("restart", name), patience: .seconds(120))
             }
@@ -45,7 +45,8 @@ extension Rules {
         for (name, view) in observed.views.sorted(by: { $0.key < $1.key }) {
             guard let leader = view.value?.leaders.first else { continue }
             return .wait(
-                "\(name) still lists \(leader) as the leader, but \(leader) does not confirm that")
+                "\(name) still lists \(leader) as the leader, but \(leader) does not report itself as the leader"
+            )
         }
         return nil
     }

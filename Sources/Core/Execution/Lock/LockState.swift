@@ -48,7 +48,7 @@ package enum LockState: Equatable, Sendable {
     /// What to do where waiting does not help.
     func advice(on node: NodeName) -> String {
         guard case .working(let commands) = self else {
-            return "if the process that holds it is stuck, run: matriarch unlock"
+            return "if the process that holds the lock is stuck, run: matriarch unlock"
         }
         // Its shell and what that has begun are one group of processes.
         if let process = commands.first?.prefix(while: \.isNumber), !process.isEmpty {

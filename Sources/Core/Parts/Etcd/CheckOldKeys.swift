@@ -22,7 +22,7 @@ struct CheckOldKeys: Action.Task {
         }
         let advice =
             "etcd 3.6 would not start with this data. If nothing uses these keys anymore,"
-            + " use etcd 3.6.13 or later and tell it to ignore them: under etcd, set"
+            + " use etcd 3.6.13 or later and skip this check: under etcd, set"
             + " environment: { \(Self.variable): write-only-skip-check }"
         let script = """
             id=\(try ShellWord.quote(place.container.id))

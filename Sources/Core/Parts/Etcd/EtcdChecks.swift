@@ -47,7 +47,7 @@ extension Checks {
         if members.count == 2 {
             warn(
                 mark, "etcd has 2 members: losing either one stops the whole cluster",
-                hint: "1 member is safer than 2; 3 members tolerate the loss of one")
+                hint: "use 3 members to tolerate one failure; even 1 is safer than 2")
         } else if members.count > 2, members.count.isMultiple(of: 2) {
             warn(
                 mark,
@@ -59,9 +59,9 @@ extension Checks {
         if members.count == 1 {
             warn(
                 mark,
-                "etcd has 1 member on \(desired.nodes.count) nodes:"
-                    + " losing its node stops the whole cluster",
-                hint: "3 members on 3 nodes tolerate the loss of one node")
+                "the cluster has \(desired.nodes.count) nodes but only 1 etcd member:"
+                    + " losing that member's node stops the whole cluster",
+                hint: "use 3 members on 3 nodes to tolerate the loss of one node")
         }
         let groups = Dictionary(grouping: members, by: \.node).sorted { $0.key < $1.key }
         for (node, group) in groups where group.count > 1 {

@@ -11,7 +11,7 @@ extension Draft {
         advise(
             code: .etcdCompactionDisabled,
             "automatic compaction is disabled on \(endless.joined(separator: ", ")). etcd's"
-                + " database grows until it is full, and then writes fail. Set environment: {"
+                + " database will grow until it is full, and writes will then fail. Set environment: {"
                 + " \(ObservedContainer.retention): 1h } under etcd, and apply"
                 + (situation.desired.etcd.members.count < 3
                     ? ". This requires --accept outage, so choose a time with little traffic" : ""))

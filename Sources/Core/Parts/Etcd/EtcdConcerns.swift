@@ -68,7 +68,7 @@ extension Concerns {
     }
 
     private static let quota =
-        "the space is in use and cannot be reclaimed: raise ETCD_QUOTA_BACKEND_BYTES in"
-        + " etcd.environment, and apply"
+        "raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because"
+        + " the space is in use and cannot be reclaimed"
     private static let room = "compact and defragment etcd, one member at a time: matriarch apply"
 }

@@ -31,7 +31,7 @@ extension Rules {
         guard
             let list = asked.first(where: { complaint($0) == nil })
                 .flatMap({ observed.etcd[$0]?.value?.members })
-        else { return .wait(asked.compactMap(complaint).first ?? "no etcd member answers") }
+        else { return .wait(asked.compactMap(complaint).first ?? "no etcd member is responding") }
         let voters = list.filter { !$0.isLearner }
         for voter in voters where !besides.contains(voter.label) {
             if voter.name.isEmpty {
@@ -78,7 +78,7 @@ extension Rules {
         }
         return .mustLast(
             answers.isEmpty
-                ? "no etcd member answers yet; waiting for one"
+                ? "waiting for an etcd member to respond"
                 : "etcd has no leader; waiting for an election", after: .seconds(20))
     }
 
@@ -116,14 +116,14 @@ extension Rules {
             let uptime = container.uptime(by: node.clock), uptime >= steady
         {
             return .refused(
-                "\(name) is running and answering again, so it was not changed. Run plan again")
+                "\(name) is running and responding again, so it was not changed. Run plan again")
         }
         return .wait("the container of \(address) is running again")
     }
 
     static func etcdForgot(_ name: EtcdName, _ observed: Observed) -> Verdict {
         if let dispute = etcdDispute(observed) { return .wait(dispute) }
-        guard let list = etcdMembers(observed) else { return .wait("no etcd member answers") }
+        guard let list = etcdMembers(observed) else { return .wait("no etcd member is responding") }
         return list.contains { $0.name == name.rawValue }
             ? .wait("etcd still lists \(name)") : .holds
     }

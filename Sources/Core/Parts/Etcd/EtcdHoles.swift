@@ -23,8 +23,8 @@ enum EtcdHoles {
             })
         else { return }
         let better =
-            hole.end.map { "v3.\(hole.minor).\($0) or a later 3.\(hole.minor)" }
-            ?? "the latest 3.\(hole.minor + 1)"
+            hole.end.map { "v3.\(hole.minor).\($0) or a later 3.\(hole.minor) release" }
+            ?? "the latest 3.\(hole.minor + 1) release"
         draft.advise(
             code: .etcdVersionVulnerable,
             "etcd \(version) \(hole.harm). Set etcd.image to \(better), and apply")

@@ -11,8 +11,8 @@ extension EtcdStage {
         case .noAnswer where !hasData && !situation.unknownNodes.isEmpty:
             // etcd may run where nobody could look: new members would found a cluster beside it.
             draft.blockUnseen(
-                member.name, as: "etcd does not answer, and ",
-                expected: "etcd to answer, or every node to be reachable before a new etcd cluster"
+                member.name, as: "etcd is not responding, and ",
+                expected: "etcd to respond, or every node to be reachable before a new etcd cluster"
                     + " is created")
             return after
         case .noAnswer where !hasData && !situation.live.isEmpty:
@@ -20,7 +20,7 @@ extension EtcdStage {
             // cluster of its own.
             draft.advise(
                 code: .etcdJoinDeferred,
-                "\(member.name) cannot join yet, because etcd does not answer")
+                "\(member.name) cannot join yet, because etcd is not responding")
             return after
         case .noAnswer, .listed(isLearner: false, hasStarted: false):
             return [create(member, after: after)]
@@ -40,8 +40,8 @@ extension EtcdStage {
                 expected: "a unique peer address",
                 remedy:
                     "Give \(member.name) different ports (ports: { client, peer }) or another server,"
-                    + " because \(owner) is removed only after \(member.name) has joined. Or keep"
-                    + " the name \(owner).")
+                    + " because \(owner) is removed only after \(member.name) has joined. Alternatively,"
+                    + " keep the name \(owner).")
             return after
         }
     }
@@ -61,7 +61,7 @@ extension EtcdStage {
         guard situation.desired.etcd.members.allSatisfy(isEmptied) else {
             return draft.wait(
                 for: member.name,
-                "its data directory \(folder) is empty. It rejoins once the other members"
+                "its data directory \(folder) is empty. The member rejoins once the others"
                     + " have a quorum. If they have also lost their data, run matriarch recover")
         }
         let project = situation.desired.project
@@ -69,12 +69,12 @@ extension EtcdStage {
             code: .etcdAllDataLost, member.name.rawValue,
             seen:
                 "its data directory \(folder) is empty, and so are those of all other etcd members",
-            expected: "either the member's data, or no container and no volume",
+            expected: "the member's data to exist as long as its container or volume does",
             remedy:
                 "If the data is on another disk, mount that disk. If the data is lost, run"
                 + " on \(member.node): cd \(project.directory) && docker compose rm -sf"
                 + " \(member.composeService);"
-                + " docker volume rm \(project.name)_\(volume). Then matriarch apply creates"
+                + " docker volume rm \(project.name)_\(volume). Then run matriarch apply to create"
                 + " a new etcd cluster."
         )
     }

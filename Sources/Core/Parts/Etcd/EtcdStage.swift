@@ -174,7 +174,7 @@ struct EtcdStage: Stage {
             seen: "its peer URL in etcd is \(peer.peerURLs.joined(separator: ", "))",
             expected: "\(url), its address after this change",
             remedy:
-                "Update the peer URL in etcd while the old address still answers. Run on"
+                "Update the peer URL in etcd while the old address is still reachable. Run on"
                 + " \(member.node): cd \(project.directory) && docker compose -p \(project.name) exec"
                 + " \(member.composeService) etcdctl member update \(id) --peer-urls=\(url)."
                 + " Repeat this for each member, then try again.")

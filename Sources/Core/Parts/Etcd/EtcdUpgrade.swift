@@ -32,17 +32,18 @@ struct EtcdUpgrade: Stage {
         let remedy: String
         if new.minor > old.minor + 1 {
             let next = "3.\(old.minor + 1)"
-            expected = "etcd \(next) before \(new): etcd is upgraded one minor version at a time"
+            expected =
+                "an upgrade to \(next) before \(new), because etcd cannot skip a minor version"
             remedy =
-                "First set etcd.image to a \(next) release and apply. Then set it to this image."
+                "First set etcd.image to a \(next) release and apply. Then upgrade to \(new)."
         } else if new.minor > old.minor, let (patch, reason) = Self.preparing[old.minor],
             running.contains(where: { $0.minor == old.minor && $0.patch < patch })
         {
             let series = "3.\(old.minor)"
-            expected = "\(series).\(patch) or later on every member before \(new)"
+            expected = "\(series).\(patch) or later on every member before the upgrade to \(new)"
             remedy =
                 "First set etcd.image to v\(series).\(patch) or a later \(series) release"
-                + " and apply. Then set it to this image. After a direct upgrade from an"
+                + " and apply. Then upgrade to \(new). After a direct upgrade from an"
                 + " older \(series) release, \(reason)."
         } else if new.minor < old.minor, !running.contains(where: { $0.minor < old.minor }) {
             expected =

@@ -2,7 +2,7 @@ extension ManifestDraft {
     mutating func etcdBlock() -> ManifestTree.Field? {
         if known.etcd.isOfOthers {
             note(
-                "etcd is not part of this project, so you continue to manage it. Matriarch"
+                "etcd is not part of this project, so you must continue to manage it yourself. Matriarch"
                     + " reports its health, but never changes its members", at: ["etcd"])
             let list = ManifestTree.Value(.strings(known.etcd.endpoints.map(\.authority)))
             return .init("etcd", [.init(key: "endpoints", value: list)])

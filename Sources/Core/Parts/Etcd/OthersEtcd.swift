@@ -59,7 +59,8 @@ extension EtcdStage {
             draft.block(
                 code: .etcdCannotBecomeExternal, address,
                 seen: "this etcd member was created by Matriarch",
-                expected: "the member under etcd.members, and no etcd.endpoints",
+                expected:
+                    "the manifest to declare this member under etcd.members instead of setting etcd.endpoints",
                 remedy: "Declare the member again, and remove etcd.endpoints. A running cluster"
                     + " cannot move to another etcd.")
         }

@@ -23,13 +23,13 @@ extension ManifestDraft {
             note(
                 "Matriarch generates haproxy.cfg, so the first apply recreates HAProxy's"
                     + " container on the same ports, and clients must reconnect", at: ["haproxy"])
-            let new = [("replicas", seen.read), ("its statistics", seen.stats)].filter {
+            let new = [("replicas", seen.read), ("statistics", seen.stats)].filter {
                 $0.1 == nil
             }
             if !new.isEmpty {
                 note(
-                    "haproxy has no port for \(new.map(\.0).joined(separator: " and ")) yet. Its new"
-                        + " container has one for each",
+                    "haproxy has no port for \(new.map(\.0).joined(separator: " and ")) yet. The new"
+                        + " container will add the missing ports",
                     at: ["haproxy"])
             }
         }
@@ -112,7 +112,7 @@ extension ManifestDraft {
         let unseen = hosts.subtracting(seen).sorted()
         guard !unseen.isEmpty else { return }
         note(
-            "haproxy also lists members at \(unseen.joined(separator: ", ")), but none was"
+            "haproxy also lists members at \(unseen.joined(separator: ", ")), but no member was"
                 + " found there. If a member is down, start it and import again; otherwise it"
                 + " will be missing from the manifest",
             at: ["postgres", "members"])

@@ -36,7 +36,7 @@ extension HAProxy {
                 code: .checkHaproxyRouting, "HAProxy on \(node) routes writes to the leader",
                 isUnknown
                     ? .unknown : servers == look.leader.map { [$0.rawValue] } ? .holds : .broken,
-                servers.map(Self.text) ?? reading.reason ?? "it did not answer",
+                servers.map(Self.text) ?? reading.reason ?? "HAProxy did not respond",
                 remedy: "check the log: matriarch logs haproxy@\(node)")
         }
     }

@@ -19,10 +19,10 @@ struct SetupStage: Stage {
             if lacks.contains("standalone") {
                 draft.advise(
                     code: .dockerSwarmMember,
-                    "\(node) is a member of a docker swarm, where dockerd does not start with"
-                        + " live-restore. That step is skipped, so restarting docker there"
-                        + " restarts PostgreSQL. If"
-                        + " /etc/docker/daemon.json turns live-restore on, remove that setting before"
+                    "\(node) is part of a docker swarm, and dockerd cannot start in swarm mode with"
+                        + " live-restore. Matriarch does not enable it, so restarting docker on this"
+                        + " server also restarts PostgreSQL. If"
+                        + " /etc/docker/daemon.json enables live-restore, remove that setting before"
                         + " the next reboot")
             }
             var last: [StepID] = []

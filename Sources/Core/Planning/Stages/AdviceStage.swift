@@ -51,7 +51,7 @@ struct AdviceStage: Stage {
         else { return }
         draft.advise(
             code: .unfilteredWrites,
-            "a DELETE or UPDATE without a filter changes all rows through PostgREST,"
+            "PostgREST allows a DELETE or UPDATE without a filter to change every row,"
                 + " because Spilo lacks the safeupdate library. Use an image that includes it,"
                 + " or set allowUnfilteredWrites: true under supabase.rest")
     }
@@ -81,9 +81,9 @@ struct AdviceStage: Stage {
         else { return }
         draft.advise(
             code: .md5Passwords,
-            "newer images may not let \(roles.joined(separator: ", ")) log in, because"
-                + " their passwords are stored as MD5 hashes. Before you apply, set each"
-                + " password again to the same value: run matriarch psql, then \\password"
+            "roles with MD5 password hashes (\(roles.joined(separator: ", "))) may be"
+                + " unable to log in with newer images. Before you apply, re-enter each"
+                + " role's current password: open matriarch psql and run \\password"
                 + " \(roles[0])")
     }
 

@@ -24,8 +24,8 @@ extension GoalStage {
                 from: leader, to: successor,
                 because: [
                     .topology(
-                        "\(leader) is the leader, and the switchover restarts its"
-                            + " PostgreSQL server")
+                        "\(leader) is the leader, so the switchover itself restarts"
+                            + " PostgreSQL on it")
                 ])
         }
         for case .postgres(leader, let since) in restarts {

@@ -148,7 +148,7 @@ struct GoalStage: Stage {
             return draft.block(
                 code: .rebuildNeedsPatroni, name,
                 seen:
-                    "Patroni is not responding on this member, and only Patroni can replace its data",
+                    "Patroni, which performs the rebuild, is not responding on this member",
                 expected: "Patroni to respond",
                 remedy: "Restart its container first: matriarch restart \(name)")
         }

@@ -89,7 +89,7 @@ struct NeighbourStage: Stage {
                 seen:
                     "\(isStopped ? "a stopped Patroni cluster already exists" : "a Patroni cluster is already running")"
                     + " on these servers: \(places)",
-                expected: "either the cluster that the manifest describes or no cluster",
+                expected: "the manifest to match the existing cluster",
                 remedy: (lines.isEmpty
                     ? "Matriarch cannot adopt these containers, because they were not"
                         + " created by docker compose."
@@ -119,8 +119,8 @@ struct NeighbourStage: Stage {
             seen: "other databases are already running on these servers:"
                 + " \(places.joined(separator: ", "))",
             expected: "the manifest to confirm that it describes a separate cluster",
-            remedy: "The new cluster would start empty and would not affect these databases. To"
-                + " confirm that, set project: { name: \(desired.project.name) }. Matriarch"
+            remedy: "To create a new, empty cluster alongside these databases,"
+                + " set project: { name: \(desired.project.name) }. Matriarch"
                 + " cannot adopt a PostgreSQL server that runs without Patroni: dump its data"
                 + " and load it into the new cluster (matriarch backup load).")
     }
@@ -177,8 +177,8 @@ struct NeighbourStage: Stage {
                 code: .dataInUse, address,
                 seen: "its data is already mounted by the container \(holder.service)",
                 expected: "a data directory that no other container writes to",
-                remedy: "\(holder.service) may be this member under another name. If so, declare"
-                    + " the member by that service name. Two containers writing to the same"
+                remedy: "If \(holder.service) is this member under another name, declare"
+                    + " the member with that service name. Two containers writing to the same"
                     + " data directory would corrupt it.")
         }
     }

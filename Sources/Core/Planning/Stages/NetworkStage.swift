@@ -47,7 +47,8 @@ struct NetworkStage: Stage {
                     ? "it is not connected to a network of its own"
                     : "it is on the network \(seen.joined(separator: ", "))",
                 expected: "the network \(network)",
-                remedy: "Connect the container, which needs no restart: docker network connect"
+                remedy:
+                    "Connect the container to the network (no restart is needed): docker network connect"
                     + " --alias \(container.composeService) \(network)"
                     + " \(container.id.prefix(12)). If that network is missing, create it"
                     + " first: docker network create --label"

@@ -27,8 +27,8 @@ struct NodeStage: Stage {
                     "adopt:\(node)", .files(.keepAside, foreign, on: node),
                     because: [
                         .topology(
-                            "the project on \(node) was not created by Matriarch, so copies"
-                                + " of these files are kept: "
+                            "the project on \(node) was not created by Matriarch, so backup"
+                                + " copies of these files are kept: "
                                 + foreign.joined(separator: ", "))
                     ],
                     after: last, done: .commandSucceeded, limit: Self.quick, hazards: [.adopt])

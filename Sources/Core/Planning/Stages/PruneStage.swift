@@ -26,7 +26,7 @@ struct PruneStage: Stage {
         guard !names.isEmpty else { return }
         draft.advise(
             code: .noRestartPolicy,
-            "docker would not start \(names.map(\.description).joined(separator: ", "))"
+            "docker will not automatically start \(names.map(\.description).joined(separator: ", "))"
                 + " after a reboot. To fix this, run on each affected server: docker update"
                 + " --restart unless-stopped $(docker ps -q --filter"
                 + " label=com.docker.compose.project=\(situation.desired.project.name))")
@@ -112,7 +112,10 @@ struct PruneStage: Stage {
             .container(.remove(id: container.id), address, role),
             because: [.leftManifest]
                 + (isWayIn
-                    ? [.topology("clients that connect through it need another address")] : []),
+                    ? [
+                        .topology(
+                            "clients that connect through this service must use another address")
+                    ] : []),
             after: draft.prepared + after, guards: guards,
             done: .containerAbsent(address, id: container.id), limit: .seconds(120),
             disruption: !isWayIn ? .none : isLast ? .outage : .writePause)
@@ -155,8 +158,8 @@ struct PruneStage: Stage {
         draft.advise(
             code: .imageRecordMissing,
             "docker no longer has the image of \(names.joined(separator: ", ")), so"
-                + " settings that were removed from the manifest cannot be distinguished from"
-                + " the image's defaults. Such settings are removed when the container is next"
+                + " Matriarch cannot read the image's defaults. Any settings that you removed"
+                + " from the manifest stay in effect until the container is next"
                 + " recreated")
     }
 }

@@ -38,7 +38,7 @@ struct RecoverStage: Stage {
                     "\(whole.map(\.name.rawValue).joined(separator: ", ")) still have"
                     + " their data and are enough for a quorum, but have not formed one",
                 expected:
-                    "a majority of the members to have lost their data, which is the only case that recover repairs in etcd",
+                    "data loss on a majority of the members, the only etcd failure that matriarch recover repairs",
                 remedy: "Check that these members are running and can reach each other. Run"
                     + " matriarch start, then matriarch apply.")
         }
@@ -84,8 +84,8 @@ struct RecoverStage: Stage {
             return draft.block(
                 code: .patroniPaused, situation.desired.name,
                 seen: "\(kept) is the leader, and Patroni is paused",
-                expected: "Patroni not to be paused, because no other member can follow the leader"
-                    + " during a pause",
+                expected: "Patroni to be resumed, because it does not reconfigure the other members"
+                    + " as replicas while paused",
                 remedy: "Resume Patroni first: matriarch resume.")
         }
         if let other = health.leaders.first(where: { $0 != kept && !aside.contains($0) }) {
@@ -154,7 +154,7 @@ struct RecoverStage: Stage {
             "check:\(kept)", .task(OwnTimeline(member: kept, data: data, verb: .check)),
             because: [
                 .topology(
-                    "the other members follow it only if it still has the data that was chosen to be kept"
+                    "the other members follow this member only if it still has the data that you chose to keep"
                 )
             ],
             after: order.after, done: .commandSucceeded, limit: .seconds(60))

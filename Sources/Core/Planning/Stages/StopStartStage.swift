@@ -7,7 +7,9 @@ struct StopStartStage: Stage {
         guard isEverythingSeen("before a server is stopped") else { return }
         if let stranger = situation.leaving.first(where: { situation.live[$0]?.node == node }) {
             return refuse(
-                stranger, "only declared members, because this member would not be stopped")
+                stranger,
+                "every running member to be in the manifest, because undeclared members are not stopped"
+            )
         }
         let running = self.running.filter { $0.node == node }
         guard !running.isEmpty else {
