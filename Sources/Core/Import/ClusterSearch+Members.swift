@@ -28,7 +28,7 @@ extension ClusterSearch {
         guard let twin = twins.first else { return true }
         throw ImportProblem(
             "\(container.service) and \(twin.service) on \(node) use the same data directory, and Patroni"
-                + " does not respond in either. Start the container that is the cluster member, then import again"
+                + " is not responding in either container. Start the container that is the cluster member, then import again"
         )
     }
 
@@ -49,7 +49,7 @@ extension ClusterSearch {
             throw ImportProblem(
                 "\(name) lists \(most.sorted().joined(separator: ", ")), but the Compose project"
                     + " \(known.project.name) has only \(found.joined(separator: ", ")). Every member"
-                    + " must be in a project with that name on its server. If a member is permanently"
+                    + " must belong to a Compose project with that name. If a member is permanently"
                     + " gone, remove it from \(name) first")
         }
     }

@@ -85,7 +85,7 @@ package struct ClusterSearch: Equatable, Sendable {
         {
             let reasons = Set(answers.compactMap(\.reason)).sorted().joined(separator: "; ")
             throw ImportProblem(
-                "\(name) does not respond, so the full list of members is unknown: "
+                "\(name) is not responding, so the full list of members is unknown: "
                     + (reasons.isEmpty ? "it was not found" : reasons)
                     + ". Repair the cluster first, then import it")
         }

@@ -18,7 +18,7 @@ package struct ImportProblem: Error, Equatable, Sendable {
         }
         if let scope = observed.nodes.values.lazy.compactMap(\.value?.strangeScope).first {
             return Self(
-                "Patroni responds for the cluster \(scope), but its container was not found. If it"
+                "Patroni is running for the cluster \(scope), but its container was not found. If it"
                     + " runs in a Compose project, pass --project NAME. Matriarch cannot manage"
                     + " Patroni outside Docker")
         }

@@ -16,8 +16,8 @@ extension ManifestDraft {
             place in
             if known.isSingleNode, place.container.isOnServersNetwork {
                 return "\(place.address) uses host networking, but members on a single server need"
-                    + " a Docker network. Recreate each member manually without network_mode"
-                    + " and with its ports published, the leader last. Then import again"
+                    + " a Docker network. Recreate each member manually, without network_mode"
+                    + " and with published ports. Recreate the leader last, then import again"
             }
             guard place.container.scope != nil else { return nil }
             return place.container.otherUser(than: desired.postgres).map {
@@ -40,16 +40,16 @@ extension ManifestDraft {
         if !shared.isEmpty, !known.isSingleNode {
             note(
                 "\(shared.joined(separator: ", ")) use host networking. New containers"
-                    + " publish the same ports from a Docker network. PostgreSQL then sees clients on"
-                    + " the same server with an address in that network instead of 127.0.0.1",
+                    + " will use a Docker network and publish the same ports. Local clients will then"
+                    + " appear to connect from an address in that network instead of 127.0.0.1",
                 at: ["postgres"])
         }
         for place in places {
             let unsaid = unsaid(of: place).filter { !$0.hasPrefix(Self.ownName) }
             guard !unsaid.isEmpty else { continue }
             note(
-                "\(place.address) has \(unsaid.joined(separator: ", ")). A manifest cannot express that, so"
-                    + " a new container will not have it", at: keys(of: place))
+                "\(place.address) has \(unsaid.joined(separator: ", ")). A manifest cannot express these settings, so"
+                    + " they will be lost when the container is recreated", at: keys(of: place))
         }
     }
 

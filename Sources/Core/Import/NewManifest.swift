@@ -83,11 +83,12 @@ private struct NewDraft {
         }
         if nodes.count > 3 {
             let idle = nodes.dropFirst(3).map(\.address).joined(separator: ", ")
-            notes.append("nothing runs on \(idle) until you raise postgres.replicas")
+            notes.append("nothing runs on \(idle) until you increase postgres.replicas")
         }
         if !hasTLS {
             notes.append(
-                "TLS is not enabled, because it requires root. To enable it, run init with --sudo")
+                "TLS is not enabled, because it requires root. To enable it, run matriarch init with --sudo"
+            )
         }
     }
 
@@ -114,7 +115,7 @@ private struct NewDraft {
         if !facts.programs.isEmpty {
             notes.append(
                 "\(node.address) runs \(facts.programs.joined(separator: " and ")) outside Docker."
-                    + " Matriarch leaves that unchanged, and the new cluster uses other ports")
+                    + " The new cluster will use other ports and will not interfere")
         }
         if let free = seen.freeSpace, free < .mebibytes(10 * 1024) {
             notes.append("\(node.address) has only \(free.rounded) of free disk space for Docker")

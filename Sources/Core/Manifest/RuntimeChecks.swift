@@ -19,9 +19,9 @@ package enum RuntimeChecks {
     /// - Parameter role: the user of Spilo whose password it is.
     private static func problem(of secret: Secret?, for role: String?) -> String? {
         guard let text = secret?.reveal() else {
-            return "has no value; expected a value from its source"
+            return "is not set; expected its source to provide a value"
         }
-        if text.isEmpty { return "is empty; expected a value from its source" }
+        if text.isEmpty { return "is empty; expected its source to provide a value" }
         let controls = text.unicodeScalars.filter(isControl)
         guard let role else {
             return controls.first { !["\n", "\r", "\t"].contains($0) }.map {
@@ -52,7 +52,8 @@ package enum RuntimeChecks {
                 let expected =
                     lengths.count == 1
                     ? "exactly \(lengths.lowerBound)" : "at least \(lengths.lowerBound)"
-                return "\(service.name) does not work with the secret \(name): \(variable) needs"
+                return
+                    "the secret \(name) has the wrong length for \(service.name): \(variable) must be"
                     + " \(expected) bytes"
             } + [unwritable(secrets, in: service)].compactMap { $0 }
         }.sorted()
@@ -65,7 +66,7 @@ package enum RuntimeChecks {
             value.contains(where: { "/@#?%".contains($0) })
         else { return nil }
         return
-            "\(service.name) may fail to connect to the database: the secret \(name) contains one of / @"
+            "\(service.name) may fail to connect to the database: the secret \(name) contains one of the characters / @"
             + " # ? %, which have a special meaning in a connection URI"
     }
 

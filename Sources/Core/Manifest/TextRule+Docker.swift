@@ -20,7 +20,7 @@ extension TextRule {
         })
 
     static let volume = TextRule(
-        expectation: "name:/path or /path/on/node:/path, with :ro to make it read-only",
+        expectation: "a mount such as data:/data or /srv/data:/data, optionally followed by :ro",
         pattern: "^([A-Za-z0-9][A-Za-z0-9_.-]*|\\.?(/(?!\\.{1,2}(/|:))[^/:\\s]+)+)"
             + ":(/(?!\\.{1,2}(/|:|$))[^/:\\s]+)+(:r[ow])?$",
         maximumLength: 1024,

@@ -91,7 +91,8 @@ extension TextRule {
         })
 
     static let directory = TextRule(
-        expectation: "an absolute path of letters, digits and . _ - without . or .. components",
+        expectation:
+            "an absolute path such as /srv/data, without special characters, .. or a trailing slash",
         pattern: "^(/(?!\\.{1,2}(/|$))[A-Za-z0-9._-]+)+$", maximumLength: 255,
         accepts: { text in
             guard text.hasPrefix("/") else { return false }
@@ -122,7 +123,7 @@ extension TextRule {
         })
 
     static let jump = TextRule(
-        expectation: "one or more [user@]host[:port] separated by commas, as in ssh's ProxyJump",
+        expectation: "a jump host such as admin@bastion:22, or several separated by commas",
         pattern: "^[A-Za-z0-9._@:,\\[\\]-]+$", maximumLength: 1024,
         accepts: { !$0.isEmpty && $0.utf8.areLettersDigits(or: "._@:,[]-") })
 

@@ -82,11 +82,13 @@ struct Validator {
         let chosen = object.exactlyOne.filter(present.contains)
         if !object.exactlyOne.isEmpty, chosen.isEmpty, meant.isDisjoint(with: object.exactlyOne) {
             let choices = object.exactlyOne.joined(separator: ", ")
-            add(place, "\(path.named) has none of \(choices)", expected: "exactly one of them")
+            add(
+                place, "\(path.named) sets none of the keys \(choices)",
+                expected: "exactly one of them")
         }
         for found in [chosen, object.atMostOne.filter(present.contains)] where found.count > 1 {
             let names = found.joined(separator: " and ")
-            add(place, "\(path.named) has \(names)", expected: "only one of them")
+            add(place, "\(path.named) has the keys \(names)", expected: "only one of them")
         }
     }
 

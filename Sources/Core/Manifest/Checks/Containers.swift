@@ -82,7 +82,7 @@ extension Checks {
             [
                 "PGPASSWORD_SUPERUSER", "PGPASSWORD_STANDBY", "PATRONI_SUPERUSER_PASSWORD",
                 "PATRONI_REPLICATION_PASSWORD",
-            ], "name the secret in postgres.users"
+            ], "set the password's secret under postgres.users instead"
         ),
         (
             [
@@ -152,8 +152,9 @@ extension Checks {
             guard let text = view["image"].text, !text.contains("@") else { continue }
             guard [nil, "latest"].contains(ImageReference(text).tag) else { continue }
             warn(
-                view["image"].mark, "\(path).image has no fixed tag",
-                hint: "pin a version; otherwise only newly created containers get a new release")
+                view["image"].mark,
+                "\(path).image is not pinned, so containers may run different versions",
+                hint: "pin a version")
         }
     }
 

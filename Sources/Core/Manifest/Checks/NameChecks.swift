@@ -85,7 +85,7 @@ extension Checks {
             error(
                 mark, "the secret \(name.shown) for Spilo's \(user) account is not declared",
                 expected: "an entry under secrets",
-                hint: near ?? "without it the password would be Spilo's public default")
+                hint: near ?? "otherwise Spilo would use its publicly known default password")
         }
         // Manifests had to name one once.
         let admin = root["postgres"]["users"]["admin"]

@@ -26,7 +26,7 @@ extension Checks {
             guard let address = view[key].text, TextRule.address.isMet(by: address) else {
                 continue
             }
-            let expected = "privateAddress to be the server's IP address in a private network"
+            let expected = "a privateAddress with the server's private IP address"
             let kind = NetworkAddress(address)
             if isDeclared, let other = addresses.updateValue(name, forKey: address) {
                 error(

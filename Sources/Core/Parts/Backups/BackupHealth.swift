@@ -86,7 +86,7 @@ struct BackupHealth: Sendable {
             guard state.newest != nil else { return nil }
             return state.current?.isRestored == true
                 ? "no backup created since the last in-place restore has been tested yet"
-                : "no backup has been tested by a restore yet"
+                : "no restore test has been run yet"
         }
         if let failure = proof.failure {
             return "the last restore test failed" + Optional(failure).asProgramReport

@@ -51,7 +51,7 @@ extension Backups {
         let any = look.memberContainers.sorted { $0.key < $1.key }.first
         guard look.topology.desired.components[Self.self] != nil,
             let place = (running ?? any)?.value
-        else { throw UnknownName(text: "there is no member with access to the backup storage") }
+        else { throw UnknownName(text: "no member has access to the backup storage") }
         let script: String
         do {
             script =
@@ -66,7 +66,7 @@ extension Backups {
             on: place.node, Query(Script(preluded: script, limit: .seconds(1800)))
         ) { result in
             guard result.succeeded else {
-                throw StoreProblem(description: "checking the backups failed: \(result.lastLine)")
+                throw StoreProblem(description: "could not check the backups: \(result.lastLine)")
             }
             return try JSONText.value(of: result.output)
         }

@@ -34,7 +34,7 @@ extension Checks {
         if timeout.isPresent {
             warn(
                 timeout.keyMark,
-                "archive_timeout overrides backups.rpo, and determines how much data can be lost",
+                "archive_timeout overrides backups.rpo as the limit on data loss",
                 hint: "remove archive_timeout; Matriarch derives it from backups.rpo")
         }
         if !root["backups"]["encryption"].isPresent {
@@ -51,7 +51,7 @@ extension Checks {
             error(
                 mode.mark,
                 "archive_mode is off, but a backup cannot be restored without archived WAL",
-                hint: "remove archive_mode; the backups block turns it on")
+                hint: "remove archive_mode, because Matriarch enables it for backups")
         }
         for (group, name) in [
             ("parameters", "archive_command"), ("recovery_conf", "restore_command"),
@@ -59,7 +59,7 @@ extension Checks {
             warn(
                 settings[group][name].keyMark,
                 "postgres.spiloConfiguration.postgresql.\(group).\(name) overrides the command"
-                    + " that the backups block sets for the WAL archive",
+                    + " that Matriarch sets for the WAL archive",
                 hint: "remove it; a backup cannot be restored without archived WAL")
         }
     }

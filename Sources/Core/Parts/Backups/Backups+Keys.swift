@@ -102,7 +102,8 @@ extension TextRule {
         hint: { $0.contains("://") ? "put the path in s3.prefix" : "start the URL with https://" })
 
     static let storePath = TextRule(
-        expectation: "a prefix of letters, digits and . _ -, with / between its parts",
+        expectation:
+            "a prefix such as databases/prod, without special characters or a leading or trailing slash",
         pattern: "^[A-Za-z0-9._-]+(/[A-Za-z0-9._-]+)*$", maximumLength: 255,
         accepts: { text in
             text.utf8.split(separator: 0x2f, omittingEmptySubsequences: false).allSatisfy {

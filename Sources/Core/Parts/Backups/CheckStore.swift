@@ -70,7 +70,7 @@ struct CheckStore: Action.Task, PreflightCheck {
             preluded: """
                 said=$(\(docker) -s 2>&1) && exit
                 printf '%s %s %s\\n' "the object storage did not accept a test object; the check reports:" "$(printf '%s\\n' "$said" | tail -n 1)" \\
-                  "No settings were changed on the members. Check that the object storage is reachable, and check the backups block and its secrets. Then apply again" >&2
+                  "No settings were changed on the members. Check that the object storage is reachable and that the backup settings and S3 credentials are correct. Then apply again" >&2
                 exit 74
 
                 """, input: .sensitive(Secret(program)), limit: .seconds(600))

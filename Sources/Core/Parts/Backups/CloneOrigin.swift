@@ -15,16 +15,16 @@ package struct CloneOrigin: Hashable, Sendable {
             || origin.project.name != clone.project.name
                 && origin.project.directory != clone.project.directory
         let needs: [(Bool, String)] = [
-            (origin.name != clone.name, "a different name from \(origin.name)"),
+            (origin.name != clone.name, "a name other than \(origin.name)"),
             (
                 isApart,
-                "different servers from \(origin.name), or a different project.name and"
+                "servers that \(origin.name) does not use, or its own project.name and"
                     + " project.directory"
             ),
             (
                 own.map { own in theirs.stores.contains(where: own.store.isBeside) } == true,
                 "backups with the same bucket and prefix as \(origin.name). The clone gets its"
-                    + " own directory there"
+                    + " own directory under that prefix"
             ),
             (
                 (own?.encryption == nil) == (theirs.encryption == nil),

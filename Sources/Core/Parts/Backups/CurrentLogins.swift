@@ -39,14 +39,14 @@ package enum CurrentLogins {
         }
         return [
             names("disabled").map {
-                "login is disabled for these restored roles, because they could not log in to"
+                "the following restored roles are set to NOLOGIN, because they could not log in to"
                     + " the cluster before the restore: \($0). To enable a role, run ALTER ROLE …"
                     + " LOGIN and set a new password"
             },
             names("unchanged").map {
                 "these roles can log in with their passwords from the backup, because their"
                     + " current state is unknown: \($0). The next apply sets the passwords of"
-                    + " declared roles. Review the other roles: drop them, or set new passwords"
+                    + " declared roles. Drop the other roles or change their passwords"
             },
         ].compactMap(\.self)
     }
@@ -79,7 +79,7 @@ struct SaveLogins: Action.Task {
             """
         return """
             trap 'echo "the current logins could not be saved, so nothing was restored. Try again. To restore" \\
-              "with the logins of the backup, first stop the cluster: matriarch stop" >&2' EXIT
+              "with the roles and passwords from the backup, first stop the cluster: matriarch stop" >&2' EXIT
             \(try CurrentLogins.read(from: container, always: false))\
             printf '%s\\n' "$logins" | docker exec -i -u postgres \(try ShellWord.quote(container)) \
             sh -c \(ShellWord.quoted(write))

@@ -52,8 +52,8 @@ extension ManifestDraft {
         guard let archiver else {
             if makesBackups {
                 note(
-                    "the cluster creates backups, but no server has \(Backups.settingsPath). Add"
-                        + " the backups block manually: without it, the plan turns backups off",
+                    "backups are enabled on the cluster, but no server has \(Backups.settingsPath). Add"
+                        + " the backups block manually, or the next apply will disable backups",
                     at: [])
             }
             return nil
@@ -86,7 +86,7 @@ extension ManifestDraft {
             secret("encryption", "ENCRYPTION_KEY", like: "backup-key", of: 0, archiver),
         ]
         note(
-            "backups.verify is not stored on the servers. Set it again if it was not"
+            "backups.verify is not stored on the servers. Set it if you used a value other than"
                 + " \(standard.verify.inWords)", at: [Backups.service.rawValue])
         return .init(Backups.service.rawValue, optional: fields.compactMap(\.self))
     }

@@ -36,7 +36,7 @@ struct RestoreStage: Stage {
                 code: .restoreUndeclaredMember, stranger,
                 seen: "this member is running, but is not in the manifest",
                 expected:
-                    "only members that the manifest declares, because this member could become the leader",
+                    "no undeclared members during a restore, because one could become the leader",
                 remedy: "Run matriarch apply first, which removes the member.")
         }
         guard StopStartStage(draft).isWhole() else { return }
@@ -95,7 +95,7 @@ struct RestoreStage: Stage {
         let reason = situation.observed.whyBackupsAreUnknown.map { ": \($0)" } ?? ""
         draft.block(
             code: .restoreStateUnknown, leader,
-            seen: "the leader did not report which data it has\(reason)",
+            seen: "the leader did not report whether its data was restored\(reason)",
             expected: "a response that shows whether this restore is already complete",
             remedy: "Try again in a minute. If the leader still does not respond, stop the cluster"
                 + " first with matriarch stop.")
@@ -148,9 +148,9 @@ struct RestoreStage: Stage {
         guard situation.health.leader != nil else {
             draft.advise(
                 code: .restoreLoginsUnknown,
-                "there is no leader, so the current logins cannot be read. Unless an"
-                    + " interrupted restore saved them, dropped roles and old passwords will be"
-                    + " restored too. To avoid that, start the cluster first")
+                "there is no leader, so the current roles and passwords cannot be saved. The restore will"
+                    + " bring back dropped roles and old passwords, unless an interrupted restore"
+                    + " already saved the current ones. To avoid this, start the cluster first")
             return after
         }
         return [

@@ -29,7 +29,9 @@ package struct RestoredCopy: Sendable {
         }
         guard let backups = look.observed.backups else {
             throw UnknownName(
-                text: "there is no leader to report on the backups; see matriarch status")
+                text:
+                    "the backups cannot be listed, because there is no leader; see matriarch status"
+            )
         }
         let size = size ?? backups.newest?.size
         // What nobody knows yet, the archive program sees for itself.
@@ -65,7 +67,7 @@ package struct RestoredCopy: Sendable {
         guard best.free > needed else {
             throw UnknownName(
                 text:
-                    "a copy needs \(needed.rounded) of disk space, but no server has that much"
+                    "a restored copy needs \(needed.rounded) of disk space, but no server has that much"
                     + " free: \(best.node) has the most, with \(best.free.rounded)")
         }
         (node, image, project) = (best.node, best.image, desired.project)

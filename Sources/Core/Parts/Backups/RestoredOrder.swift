@@ -35,7 +35,7 @@ package enum RestoredOrder {
         case .known([]): nil
         case .known(let databases):
             "the restored indexes were built with a different collation version than this"
-                + " image has, so queries may miss rows. Run REINDEX DATABASE in"
+                + " image provides, so queries may miss rows. Run REINDEX DATABASE in"
                 + " \(databases.joined(separator: ", ")); see the section on collations in"
                 + " docs/changes.md"
         case .unreachable(let reason):

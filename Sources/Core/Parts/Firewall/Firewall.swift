@@ -58,8 +58,8 @@ package struct Firewall: DeclaredPart {
         let others = rules.servers.filter { !known.contains($0) }
         if !others.isEmpty {
             draft.note(
-                "firewall.servers lists addresses that may reach every port, but belong to no imported"
-                    + " server. Remove the addresses of former servers",
+                "firewall.servers allows full access from addresses that do not belong to any imported"
+                    + " server. Remove any addresses that are no longer in use",
                 at: [service.rawValue, "servers"])
         }
         let lists = [
@@ -112,7 +112,7 @@ extension Checks {
                 root["nodes"][node.name.rawValue].keyMark,
                 "nodes.\(node.name) has no IP address, so the firewall would block this server",
                 expected:
-                    "a privateAddress with the IP address from which it connects to the other servers"
+                    "a privateAddress with the IP address that it uses to reach the other servers"
             )
         }
     }

@@ -22,7 +22,7 @@ struct FirewallAnswer: Equatable {
         found.contains("intact")
             ? nil
             : found.contains("table")
-                ? "has firewall rules loaded that differ from the rules that Matriarch wrote"
+                ? "has active firewall rules that differ from Matriarch's rules"
                 : "has no firewall rules loaded"
     }
 

@@ -69,9 +69,9 @@ struct FirewallStage: Stage {
             guard !server.answer.others.isEmpty else { continue }
             draft.advise(
                 code: .hostFirewallPresent,
-                "\(server.name) has a firewall of its own (\(server.answer.others.joined(separator: ", ")))."
-                    + " Matriarch does not change it. Do not rely on it for the cluster's ports:"
-                    + " connections to ports that docker publishes bypass its input rules")
+                "\(server.name) has its own firewall (\(server.answer.others.joined(separator: ", ")))."
+                    + " Matriarch leaves it unchanged. It does not protect the cluster's ports, because"
+                    + " ports published by Docker bypass its input rules")
         }
     }
 

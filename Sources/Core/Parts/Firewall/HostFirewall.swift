@@ -66,8 +66,8 @@ struct HostFirewall: Stage {
                 lost.contains { $0 == situation.health.leader } ? .critical : .warning,
                 of: .server(node),
                 "HAProxy on \(node) cannot reach \(lost.map(\.rawValue).listed) on the same"
-                    + " server, where ufw is enabled",
-                remedy: "allow docker's networks in ufw. Run on \(node): \(commands)",
+                    + " server, possibly because ufw is blocking it",
+                remedy: "allow Docker's networks in ufw by running this on \(node): \(commands)",
                 comesBeforePlan: true)
         }
     }

@@ -30,8 +30,8 @@ struct ReachabilityCheck {
                 own=$(ip -o address show dev "$device" scope global 2> /dev/null |
                   sed 's/.* inet6* \\([^ /]*\\).*/\\1/' | xargs)
                 echo "the new rules block this server's containers from $host (ports $lost), so they are" \
-                "rolled back. The connections arrive from an address that the manifest does not list:" \
-                "one of this server's own (${own:-see ip address}), or that of a NAT gateway in between." \
+                "rolled back. The connections come from an address that is not in the manifest:" \
+                "either another address of this server (${own:-see ip address}) or a NAT gateway." \
                 "Add that address to firewall.servers, and apply again" >&2
                 exit 1
 

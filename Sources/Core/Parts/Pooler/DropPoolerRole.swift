@@ -55,7 +55,7 @@ extension Draft {
         else {
             return wait(
                 for: "role \(Pooler.role)",
-                "dropping the role requires a leader, and every server must be reachable")
+                "the role can be dropped only when there is a leader and every server is reachable")
         }
         add(
             "drop-role:\(Pooler.role)", .task(DropPoolerRole(nodes: nodes)),

@@ -9,7 +9,7 @@ extension Checks {
             error(
                 view.keyMark, "pooler cannot reach the database without haproxy",
                 expected:
-                    "haproxy in the manifest, because PgBouncer connects to the leader through HAProxy"
+                    "an haproxy block, because PgBouncer connects to the leader through HAProxy"
             )
         }
         let allowed = Pooler.allowed(in: desired)
@@ -64,7 +64,7 @@ extension Checks {
                 let version = first.map(String.init).joined(separator: ".")
                 warn(
                     mark, found,
-                    hint: "use a pooler.image whose tag names version \(version) or later")
+                    hint: "set pooler.image to a tag with version \(version) or later")
             } else if limit <= pooler.processes {
                 warn(
                     mark, found,

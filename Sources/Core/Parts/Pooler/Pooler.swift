@@ -66,8 +66,9 @@ package struct Pooler: Component {
             "whenBusy", .words(WhenBusy.allCases.map(\.rawValue)),
             default: standard.whenBusy.rawValue,
             "What a switchover does when a long transaction prevents PgBouncer from holding"
-                + " clients. After several attempts, continue switches over without holding them, and"
-                + " end terminates the blocking sessions. wait keeps trying."),
+                + " clients. With `continue`, it proceeds without holding them after several attempts."
+                + " With `end`, it terminates the blocking sessions instead. With `wait`, it keeps trying."
+        ),
     ]
 
     package init(_ block: Block, _ view: View) {

@@ -45,9 +45,9 @@ extension Pooler {
         concerns.tell(
             code: .poolerLookupUntrusted,
             .part, .critical, of: .other(Self.lookUp),
-            "a role that is not a superuser controls PgBouncer's password lookup, and can log in as other roles",
+            "a non-superuser role controls PgBouncer's password lookup function and can log in as other roles",
             remedy:
-                "replace the lookup function: matriarch apply. Then change the passwords of all roles"
+                "run matriarch apply to replace the lookup function, then change the passwords of all roles"
         )
     }
 }

@@ -13,7 +13,7 @@ extension Draft {
                 code: .poolerExceedsMaxConnections,
                 "\(successor) allows only \(allowed) connections until it restarts, but"
                     + " PgBouncer may open \(most). Clients may be refused once \(successor) is the"
-                    + " leader. Restart it first: matriarch restart \(successor)")
+                    + " leader. To avoid this, first run matriarch restart \(successor)")
         }
     }
 }

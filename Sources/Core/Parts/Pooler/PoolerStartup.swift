@@ -54,11 +54,11 @@ extension Draft {
         if pooler.nodes.compactMap(situation.node).contains(where: Pooler.ignoresOptions) {
             advise(
                 code: .poolerLoginOptions,
-                "PgBouncer has so far ignored the settings in a client's options parameter. After this apply"
-                    + " it refuses logins that send them. "
+                "PgBouncer currently ignores settings in the options connection parameter. After this apply,"
+                    + " it will reject clients that send such settings. "
                     + (pooler.isKnownVersion(since: [1, 26, 1])
-                        ? "To have it apply the settings that docs/applications.md lists, run: \(restart)"
-                        : "Set them with ALTER ROLE, or use PgBouncer 1.26.1 or later"))
+                        ? "To make it accept the settings listed in docs/applications.md, run: \(restart)"
+                        : "Use ALTER ROLE … SET instead, or upgrade to PgBouncer 1.26.1 or later"))
         }
         let unlimited = situation.desired.postgres.catalog.roles.filter { name, role in
             role.connections == nil

@@ -14,7 +14,7 @@ extension ManifestShape {
         .object(
             ObjectShape(
                 keys: common + [
-                    Key("port", .port, "Published port. Default: none is published."),
+                    Key("port", .port, "The port to publish. Default: none."),
                     Key(
                         "allowUnfilteredWrites", .boolean,
                         "For rest only: accept a DELETE or UPDATE without a filter, which"

@@ -16,8 +16,8 @@ extension Checks {
         if realtime.isPresent, level.text != "logical" {
             warn(
                 realtime.keyMark,
-                "supabase.realtime sees no changes unless wal_level is logical",
-                hint: "write wal_level: logical under postgres.configuration.postgresql.parameters")
+                "supabase.realtime receives no database changes unless wal_level is logical",
+                hint: "set wal_level: logical under postgres.configuration.postgresql.parameters")
         }
     }
 

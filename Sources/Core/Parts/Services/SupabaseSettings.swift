@@ -25,7 +25,7 @@ private struct Misfit {
             .storage,
             "stores uploads in a separate volume on each server, so each server has only some"
                 + " of the files",
-            hint: "run it on one node, or write STORAGE_BACKEND: s3"
+            hint: "run it on one node, or set STORAGE_BACKEND: s3"
         ) { storage, _ in
             storage.nodes.count > 1 && storage.environment["STORAGE_BACKEND"] == "file"
                 // A folder may be one that the servers share.
@@ -74,7 +74,7 @@ private struct Misfit {
     private static func withoutKeys(_ kind: SupabaseKind, _ variable: String) -> Misfit {
         Misfit(
             kind,
-            "does not have the keys that auth signs tokens with, so it treats all users as"
+            "cannot verify the tokens that supabase.auth signs, so it treats all users as"
                 + " unauthenticated",
             hint: "set \(variable) to the public keys from GOTRUE_JWT_KEYS"
         ) { service, desired in

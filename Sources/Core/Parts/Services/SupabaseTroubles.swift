@@ -11,7 +11,7 @@ extension AdviceStage {
         if let auth = desired.service(.auth), ways.allSatisfy({ auth.environment[$0] == nil }) {
             draft.advise(
                 code: .supabaseNoMailServer,
-                "auth cannot send email, so users who sign up cannot log in: set"
+                "Supabase Auth cannot send email, so users who sign up cannot log in: set"
                     + " GOTRUE_SMTP_HOST and GOTRUE_SMTP_ADMIN_EMAIL, or GOTRUE_MAILER_AUTOCONFIRM:"
                     + " true to skip email confirmation")
         }
@@ -21,7 +21,7 @@ extension AdviceStage {
         {
             draft.advise(
                 code: .supabaseNoPublicUrl,
-                "storage does not know its public URL, so large uploads fail behind an HTTPS"
+                "Supabase Storage does not know its public URL, so large uploads fail behind an HTTPS"
                     + " proxy: set publicURL: https://… under supabase")
         }
         if let studio = desired.service(.studio), studio.defaults.contains("POSTGRES_PASSWORD"),
@@ -29,7 +29,7 @@ extension AdviceStage {
         {
             draft.advise(
                 code: .supabaseStudioPassword,
-                "studio uses the password of supabase_admin to log in as a different role:"
+                "Supabase Studio uses the password of supabase_admin to log in as a different role:"
                     + " remove POSTGRES_USER_READ_WRITE, or also set POSTGRES_PASSWORD")
         }
     }

@@ -105,8 +105,9 @@ package struct Authority: Sendable {
             return "contains no certificate; expected the CA's certificate in PEM format"
         }
         if own.keyIdentifier != key.identifier {
-            return "does not start with the certificate for the key \(secret); expected a"
-                + " certificate and a key of the same CA"
+            return
+                "does not start with a certificate that matches the private key \(secret); expected a"
+                + " certificate and a key that belong to the same CA"
         }
         if !own.isAuthority {
             return "is not a CA certificate; expected a certificate with basicConstraints CA:TRUE"

@@ -7,7 +7,7 @@ extension CertificateStage {
         if case .due = fault {
             draft.advise(
                 code: .certificateClockSkew,
-                problem + ", so its certificate is not renewed. \(TLS.setClock)")
+                problem + ", so its certificate will not be renewed. \(TLS.setClock)")
         } else {
             draft.block(
                 code: .certificateClockSkew, name, seen: problem,
@@ -30,8 +30,8 @@ extension CertificateStage {
         draft.advise(
             code: .caSecretWeak,
             Authority.weakSecret
-                + ", and any client can test guesses against a certificate. Replace it with a"
-                + " secret from openssl rand -hex 24, which rotates the CA: see docs/network.md"
+                + ". Any client could brute-force it from a certificate. Replace it with a"
+                + " secret from openssl rand -hex 24. This rotates the CA; see docs/network.md"
         )
     }
 
@@ -50,7 +50,7 @@ extension CertificateStage {
             draft.block(
                 code: .certificatePathOccupied, name,
                 seen: "\(path) exists, but was not written by Matriarch",
-                expected: "this path to be free for the server's certificates",
+                expected: "no existing file, because the server's certificates are stored there",
                 remedy:
                     "Move the file out of \(situation.desired.project.directory), then try again.")
         }
@@ -72,8 +72,8 @@ extension CertificateStage {
                         + " the CA that the servers use",
                     expected: "valid certificates on all servers before the CA is rotated",
                     remedy:
-                        "Apply with the previous CA first. If that CA is lost, apply without \(name),"
-                        + " and add the server again afterwards.")
+                        "Apply with the previous CA first. If that CA is lost, remove \(name) from the manifest, apply,"
+                        + " and then add the server again.")
             default: break
             }
         }

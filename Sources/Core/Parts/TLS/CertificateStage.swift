@@ -114,8 +114,8 @@ struct CertificateStage: Stage {
             code: .caRotation,
             "the manifest's CA differs from the CA that the servers use. If that is"
                 + " unintended, correct the secret that tls.ca uses. Otherwise, applications that"
-                + " verify the certificate must trust the new CA first: matriarch ca --declared"
-                + " prints both CA certificates")
+                + " verify the certificate must trust the new CA first. To print both CA certificates,"
+                + " run matriarch ca --declared")
     }
 
     private func causesToTrust(_ name: NodeName, _ shown: ObservedNode) -> [Cause] {
@@ -195,8 +195,8 @@ struct CertificateStage: Stage {
             code: .certificateNameUndeclared,
             "the certificates are still valid for"
                 + " \(names.sorted().joined(separator: ", ")), which the manifest does not list."
-                + " The next certificates that apply issues will omit these names. If clients use"
-                + " one of them to connect, add it to tls.names")
+                + " Future certificates will omit any unlisted name. If clients connect with"
+                + " such a name, add it to tls.names")
     }
 
     private func tellOfFormer() {

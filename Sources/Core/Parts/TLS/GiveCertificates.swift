@@ -112,7 +112,8 @@ struct GiveCertificates: Action.Task {
         }
         guard !files.isEmpty else {
             throw MissingFact(
-                "\(node) has no certificate from the manifest's CA to renew: run matriarch apply")
+                "there is nothing to renew, because \(node) has no certificate from the manifest's CA: run matriarch apply"
+            )
         }
         return files
     }
@@ -132,8 +133,8 @@ struct GiveCertificates: Action.Task {
         let life = try life(of: terms.lifetime, by: shown.clock, facts)
         if let end = authority.ends, end < life.upperBound {
             throw MissingFact(
-                "the CA's own certificate expires at \(Moments.text(of: end)), before a new"
-                    + " server certificate would: renew the CA's certificate, or shorten tls.lifetime"
+                "the CA certificate expires at \(Moments.text(of: end)), so a new"
+                    + " server certificate would outlive it: renew the CA certificate, or shorten tls.lifetime"
             )
         }
         texts[.server] = try authority.issue(

@@ -27,7 +27,7 @@ struct RenewalStage: Stage {
             if let problem = survey.clockProblem(on: name, lifetime: terms.lifetime) {
                 draft.advise(
                     code: .certificateClockSkew,
-                    problem + ", so its certificate is not renewed. \(TLS.setClock)")
+                    problem + ", so its certificate will not be renewed. \(TLS.setClock)")
                 continue
             }
             if let end = situation.topology.encryption.ends[name], let now = shown.clock,
@@ -35,9 +35,9 @@ struct RenewalStage: Stage {
             {
                 draft.advise(
                     code: .caExpiring,
-                    "the certificate of \(name) is not renewed, because the CA's own certificate expires"
-                        + " at \(Moments.text(of: end)). Renew the CA's certificate, or shorten"
-                        + " tls.lifetime, and apply")
+                    "the certificate of \(name) cannot be renewed, because the CA certificate expires"
+                        + " at \(Moments.text(of: end)). Renew the CA certificate or shorten"
+                        + " tls.lifetime, then apply")
                 continue
             }
             last = [renew(name, terms, because: fault, after: last)]
@@ -89,11 +89,11 @@ struct RenewalStage: Stage {
             else { continue }
             let renew =
                 "Provide the secret \(tls.keySecret) of the CA that signed the certificate, and"
-                + " run this command again: it renews the certificate first. If that secret is"
+                + " run this command again to renew the certificate. If that secret is"
                 + " lost, rotate the CA as described in docs/network.md."
             draft.block(
                 code: .certificateBlocksStart, name, seen: fault.text(on: name),
-                expected: "a valid certificate before its containers start",
+                expected: "a valid certificate before the server's containers start",
                 remedy: survey.clockProblem(on: name).map { "\(TLS.setClock), because \($0)." }
                     ?? renew)
         }

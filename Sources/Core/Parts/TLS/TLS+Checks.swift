@@ -19,7 +19,7 @@ extension Checks {
             !Oldest.etcdWithTLS.isMet(by: String(tag))
         {
             error(
-                root["etcd"]["image"].mark, "etcd \(tag) is too old for tls",
+                root["etcd"]["image"].mark, "etcd \(tag) is too old for Matriarch's TLS setup",
                 expected: "\(Oldest.etcdWithTLS.rawValue) or later")
         }
         let postgres = root["postgres"]
@@ -32,7 +32,7 @@ extension Checks {
             {
                 warn(
                     value.keyMark,
-                    "with tls, Spilo skips its initial backup, so there is no backup until the"
+                    "when TLS is enabled, Spilo skips its initial backup, so there is no backup until the"
                         + " first scheduled one",
                     hint:
                         "Spilo waits for Patroni over plain HTTP. Use the backups block, or create a"
@@ -54,7 +54,7 @@ extension Checks {
         }
         for (path, mark) in uses {
             error(
-                mark, "\(path) uses the secret \(secret), which is the key of the CA",
+                mark, "\(path) uses the secret \(secret), which is the CA's private key",
                 expected: "a separate secret",
                 hint:
                     "anyone who has the CA's secret can issue certificates, so only tls may use it")

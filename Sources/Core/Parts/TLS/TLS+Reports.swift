@@ -162,7 +162,7 @@ extension Concerns {
             code: .certificateOutage, .cluster, .critical, of: cluster,
             "the certificates on \(nodes.map(\.rawValue).joined(separator: ", "))"
                 + " \(haveExpired ? "have expired" : "are not valid at this time"), so Patroni"
-                + " does not respond there and writes may be failing",
+                + " is not responding on those servers and writes may be failing",
             remedy: "renew the certificates: matriarch apply")
         return true
     }
