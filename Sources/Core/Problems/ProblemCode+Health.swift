@@ -176,7 +176,7 @@ extension ProblemCode {
             Mount the missing disk and restart docker. If the data is really lost, restore it from \
             the backups (docs/restore.md):
 
-                matriarch restore cluster.yaml --to latest --in-place
+                matriarch restore cluster.yaml --to latest --in-place --accept data-loss
             """)
 
     static let patroniPaused = Self(

@@ -87,8 +87,8 @@ extension ProblemCode {
             not valid yet. The members reject each other, so writes may be failing.
             """,
         remedy: """
-            Run `matriarch apply` to renew the certificates. Do not run `matriarch recover`. That plan only issues \
-            new certificates, so apply a second time for any other changes.
+            Run `matriarch apply` to renew the certificates. That apply only issues new certificates, so apply a \
+            second time for any other changes. Do not run `matriarch recover`.
             """)
 
     static let certificateInMaintenance = Self(

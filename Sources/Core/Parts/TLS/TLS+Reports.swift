@@ -125,7 +125,7 @@ extension TLS {
             }
             return Promise(
                 code: check.code, check.name, .holds,
-                "host=\(place.host) port=\(place.port) sslmode=verify-full sslrootcert=authority.crt"
+                "host=\(place.host) port=\(place.port) sslmode=verify-full sslrootcert=ca.crt"
             )
         } script: {
             """
