@@ -39,7 +39,7 @@ struct ClusterLockTests {
                     "the lock on n-2 is held by ada@laptop (process 4711) since"
                         + " 2026-11-24T18:21:33Z: apply of crm. Wait until it is released, or run"
                         + " this command again with a longer --lock-timeout; if the process that"
-                        + " holds it is stuck, run: matriarch unlock",
+                        + " holds the lock is stuck, run: matriarch unlock",
                     isTaken: true))
         #expect(nodes.tries == ["n-1", "n-2"])
         #expect(nodes.holders == ["n-2": "b-1"])

@@ -134,7 +134,7 @@ struct HoldTests {
     func endings() async {
         let starting = ["leads": "notYet:it starts"]
         let late = "not done within 0s: it starts"
-        let lost = "act on n1: its outcome is unknown: cut"
+        let lost = "act on n1: the outcome is unknown: cut"
         for (world, limit, outcome) in [
             (World(), .seconds(60), .succeeded),
             (World(.success(1)), .seconds(60), .failed("act on n1: exit status 1")),

@@ -36,8 +36,9 @@ struct PerformerTests {
             await outcome(saying: words)
                 == .failed(
                     "start postgres-2 on n-2: exit status 1: \(words); another container uses this"
-                        + " port. To find out which, run on n-2: docker ps. If none does, docker has"
-                        + " kept the port reserved since a power failure: stop the cluster on that"
+                        + " port. To find it, run docker ps on n-2. If no container is listed"
+                        + " with the port, docker has a stale reservation from a power"
+                        + " failure. To clear it, stop the cluster on that"
                         + " server (matriarch"
                         + " maintain), run docker compose down in the project directory (this keeps"
                         + " the volumes), restart docker, run matriarch maintain … n-2 --done, and"

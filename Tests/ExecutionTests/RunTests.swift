@@ -443,7 +443,7 @@ struct RunTests {
                 == .stopped("the plan is blocked: n1: unreachable"))
         #expect(
             Bench([step("a", .task(PrepareDatabase()), after: ["a"])]).report?.outcome
-                == .stopped("a comes after a, which is not before it in the plan"))
+                == .stopped("a depends on a, which is not an earlier step of the plan"))
         #expect(
             Bench([step("a", .task(PrepareDatabase())), step("a", .task(PrepareDatabase()))])
                 .report?.outcome

@@ -104,7 +104,8 @@ import Testing
         #expect(outcome.plan.hazards == [.endBackups])
         #expect(
             outcome.imported.notes.contains(
-                "the cluster creates backups, but no server has backups/store.env. Add the backups"
-                    + " block manually: without it, the plan turns backups off"))
+                "backups are enabled on the cluster, but no server has backups/store.env. Add"
+                    + " the backups"
+                    + " block manually, or the next apply will disable backups"))
     }
 }

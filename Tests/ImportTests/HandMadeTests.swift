@@ -128,7 +128,10 @@ import Testing
                 "the manifest has one image for all etcd members, but etcd-3 runs etcd:older",
                 "  image:"
             ),
-            ("postgres.database was set to the largest of shop, other", "  database: shop"),
+            (
+                "postgres.database was set to the largest of the databases shop, other",
+                "  database: shop"
+            ),
             ("postgres-1 on db-1 has privileged: true", "    postgres-1:"),
         ] {
             let places = lines.indices.filter { lines[$0].contains("# \(comment)") }

@@ -203,7 +203,9 @@ import Testing
         #expect(
             taken.text.contains("  ports: { write: 6000, read: 5001, stats: 7000 }"),
             "\(taken.text)")
-        #expect(taken.notes.contains { $0.hasPrefix("haproxy has no port for replicas and its") })
+        #expect(
+            taken.notes.contains { $0.hasPrefix("haproxy has no port for replicas and statistics") }
+        )
         let left = try imported(["front", "shop_default"])
         #expect(!left.text.contains("\nhaproxy:\n"))
         #expect(
@@ -252,7 +254,8 @@ import Testing
         ).plan
         #expect(
             plan.blockers.contains {
-                $0.object == "postgres-2" && $0.seen == "it runs with PGUSER_STANDBY replicator"
+                $0.object == "postgres-2"
+                    && $0.seen == "this member runs with PGUSER_STANDBY replicator"
             }, "\(plan.blockers)")
     }
 

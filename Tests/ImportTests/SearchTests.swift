@@ -100,7 +100,7 @@ import Testing
         } catch {
             #expect(
                 (error as? ImportProblem)?.text
-                    == "Patroni does not respond, so the full list of members is unknown: nothing"
+                    == "Patroni is not responding, so the full list of members is unknown: nothing"
                     + " listens there. Repair the cluster first, then import it")
         }
     }
@@ -147,8 +147,8 @@ import Testing
             #expect(
                 (error as? ImportProblem)?.text
                     == "etcd lists etcd-1, etcd-2, etcd-3, but the Compose project shop has only"
-                    + " etcd-1, etcd-2. Every member must be in a project with that name on its"
-                    + " server. If a member is permanently gone, remove it from etcd first")
+                    + " etcd-1, etcd-2. Every member must belong to a Compose project with"
+                    + " that name. If a member is permanently gone, remove it from etcd first")
         }
     }
 

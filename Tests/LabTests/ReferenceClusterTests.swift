@@ -59,7 +59,7 @@ extension LabTests {
         private func closes(_ manifest: Manifest) throws {
             let closed = try manifest.replacing("exposePatroni: true", "exposePatroni: false")
             let inside = [8008, 8009, 8010, 7000]
-            #expect(try Matriarch.plan(closed).output.contains("open on all addresses"))
+            #expect(try Matriarch.plan(closed).output.contains("listen on all addresses"))
             #expect(try Ports.reached(inside, at: "172.30.0.20") == inside)
             let writer = try Writer(hosts: ["172.30.0.20"])
             try Matriarch.apply(closed, "--accept", "close-ports")
@@ -67,7 +67,7 @@ extension LabTests {
             #expect(result.lost == 0, "\(result)")
             #expect(try Ports.reached(inside, at: "172.30.0.20") == [])
             #expect(try Ports.reached([5000, 5001], at: "172.30.0.20") == [5000, 5001])
-            #expect(try !Matriarch.plan(closed).output.contains("open on all addresses"))
+            #expect(try !Matriarch.plan(closed).output.contains("listen on all addresses"))
             let answer = try Lab.ssh(
                 "hil-1",
                 "curl -s -o /dev/null -w %{http_code} -X PATCH -d '{}' http://127.0.0.1:8008/config"

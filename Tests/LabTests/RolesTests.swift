@@ -133,7 +133,7 @@ extension LabTests {
                 try ports.allSatisfy { try Self.letsIn($0, "second-of-web") }
             }
             #expect(try !ports.contains { try Self.letsIn($0) })
-            #expect(try apply().text.contains("web: no longer in the manifest"))
+            #expect(try apply().text.contains("the manifest no longer lists web;"))
             #expect(try Self.letsIn(5000, "second-of-web"))
             #expect(
                 try Matriarch.run("apply", try manifest("web: drop").write(), "--yes").status

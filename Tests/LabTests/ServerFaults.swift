@@ -23,7 +23,7 @@ extension ServerFault {
         ServerFault(
             name: "the leader's server loses power in the switchover", victim: .leader,
             moment: .act("switch over to"), strike: lab("kill"), cure: lab("start"),
-            statuses: [4], says: ["SERVER", "its outcome is unknown"], isSynchronous: true,
+            statuses: [4], says: ["SERVER", "the outcome is unknown"], isSynchronous: true,
             isImpatient: true, outcome: "the outcome of the switchover is unknown"),
         ServerFault(
             name: "a server restarts while its member is recreated", victim: .firstReplica,
@@ -67,7 +67,7 @@ extension ServerFault {
         ServerFault(
             name: "sshd freezes with our sessions in the middle", victim: .firstReplica,
             strike: lab("freeze-ssh"), cure: lab("thaw-ssh"), statuses: [4],
-            says: ["SERVER", "its outcome is unknown"], isImpatient: true,
+            says: ["SERVER", "the outcome is unknown"], isImpatient: true,
             outcome: "the outcome of its step is unknown"),
     ]
 
@@ -110,7 +110,7 @@ extension ServerFault {
             },
             cure: { server in try signal("CONT", "startup", on: server) },
             statuses: [1],
-            says: ["MEMBER is the leader, but", "The change to its image is postponed"],
+            says: ["MEMBER is the leader, but", "Changes to image are postponed"],
             isHarmless: true, outcome: "every member is left alone until MEMBER serves"),
         ServerFault(
             name: "a replica that was behind restarts and replays", victim: .secondReplica,

@@ -171,7 +171,7 @@ final class Staging {
     private func settledPlan() throws -> Outcome {
         var plan = try Matriarch.plan(target)
         let deadline = ContinuousClock.now + .seconds(90)
-        while ["started less than a minute ago", "restarts within a minute"]
+        while ["started less than a minute ago", "wait a minute for the member to restart"]
             .contains(where: plan.text.contains), ContinuousClock.now < deadline
         {
             plan = try Matriarch.plan(target)

@@ -429,7 +429,8 @@ extension LabTests {
                 try Lab.until("the dump is seen") {
                     plan = try Matriarch.plan(newer).text
                     return plan.contains(
-                        "\(replica): a dump by postgres is running, and this plan waits for it to finish"
+                        "\(replica): a dump by the role postgres is running, and this plan"
+                            + " waits for it to finish"
                     )
                 }
             } catch { throw LabFailure("\(error)\n\(plan)") }

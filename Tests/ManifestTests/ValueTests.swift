@@ -154,8 +154,8 @@ struct ValueTests {
             problems == [
                 "the secret anon-key has the control character U+1B; expected plain text, which"
                     + " may span several lines",
-                "the secret authenticator has no value; expected a value from its source",
-                "the secret replication is empty; expected a value from its source",
+                "the secret authenticator is not set; expected its source to provide a value",
+                "the secret replication is empty; expected its source to provide a value",
                 "the secret superuser is one of Spilo's publicly known default passwords; expected"
                     + " a password of your own for the superuser user",
             ])
@@ -174,13 +174,17 @@ struct ValueTests {
         values["supabase_admin"] = Secret("of/openssl")
         #expect(
             RuntimeChecks.warnings(about: Secrets(values), for: desired) == [
-                "realtime does not work with the secret realtime-encryption: DB_ENC_KEY needs"
+                "the secret realtime-encryption has the wrong length for realtime: DB_ENC_KEY"
+                    + " must be"
                     + " exactly 16 bytes",
-                "realtime does not work with the secret secret-key-base: SECRET_KEY_BASE needs at"
+                "the secret secret-key-base has the wrong length for realtime:"
+                    + " SECRET_KEY_BASE must be at"
                     + " least 64 bytes",
-                "rest does not work with the secret jwt: PGRST_JWT_SECRET needs at least 32 bytes",
-                "studio may fail to connect to the database: the secret supabase_admin contains one"
-                    + " of / @ # ? %, which have a special meaning in a connection URI",
+                "the secret jwt has the wrong length for rest: PGRST_JWT_SECRET must be at"
+                    + " least 32 bytes",
+                "studio may fail to connect to the database: the secret supabase_admin"
+                    + " contains one of the characters / @ # ? %, which have a special"
+                    + " meaning in a connection URI",
             ])
     }
 

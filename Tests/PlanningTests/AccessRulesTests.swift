@@ -34,7 +34,7 @@ struct AccessRulesTests {
     func proxies() throws {
         let words = Note.advice(
             .hbaBlocksHaproxy,
-            "pg_hba has no rule for docker's network on node-1, which includes"
+            "pg_hba has no rule for Docker's network on node-1, which includes"
                 + " 10.212.129.5. PostgreSQL refuses connections that come through the"
                 + " HAProxy on the leader's own server. Add a rule such as: host"
                 + " all all samenet scram-sha-256")
@@ -57,7 +57,7 @@ struct AccessRulesTests {
                 Blocker(
                     object: "postgres-1, postgres-4",
                     seen:
-                        "pg_hba has no rule for docker's network on node-1, which includes"
+                        "pg_hba has no rule for Docker's network on node-1, which includes"
                         + " 10.212.129.5",
                     expected:
                         "a rule that lets members on the same server replicate from each other",

@@ -18,7 +18,8 @@ struct AfterApplyTests {
             plan.notes == [
                 .advice(
                     .preferredLeaderPending,
-                    "postgres-3 is the preferred leader. The next apply switches over to it")
+                    "postgres-3 is the preferred leader. The next apply switches over to"
+                        + " postgres-3")
             ])
     }
 }

@@ -100,8 +100,8 @@ struct BackupTests {
         #expect(
             plan.notes.map(\.description) == [
                 "\(seen), so anyone who can read the bucket could guess it by brute"
-                    + " force. Replace it with a long random secret, create a backup immediately"
-                    + " afterwards, and keep the old secret for the older backups"
+                    + " force. Replace it with a long random secret, then create a backup"
+                    + " immediately. Keep the old secret to restore older backups"
             ])
         world.secrets.values[key] = Secret("another short one")
         #expect(try world.plan().blockers.map(\.seen) == [seen])
@@ -294,13 +294,13 @@ struct BackupTests {
         let report = #"{"logins":{"disabled":["temp"],"unchanged":["app","bi"]}}"#
         #expect(
             try CurrentLogins.sentences(Array(report.utf8)) == [
-                "login is disabled for these restored roles, because they could not log"
+                "the following restored roles are set to NOLOGIN, because they could not log"
                     + " in to the cluster before the restore: temp. To enable a role, run ALTER"
                     + " ROLE … LOGIN and set a new password",
                 "these roles can log in with their passwords from the backup, because"
                     + " their current state is unknown: app, bi. The next apply sets the"
-                    + " passwords of declared roles. Review the other roles: drop them, or set"
-                    + " new passwords",
+                    + " passwords of declared roles. Drop the other roles or change their"
+                    + " passwords",
             ])
     }
 
@@ -355,7 +355,7 @@ struct BackupTests {
         try world.observed.tellOfBackups(#"{"problem":"no space left"}"#, on: "node-1")
         #expect(
             try world.plan(for: goal).blockers.map(\.seen)
-                == ["the leader did not report which data it has: no space left"])
+                == ["the leader did not report whether its data was restored: no space left"])
     }
 
     @Test(

@@ -48,7 +48,7 @@ struct CatalogTests {
         let look = try look(world)
         #expect(
             look.plan.steps.flatMap(\.causes).map(\.description)
-                == ["role-7 gets the secret role-7 as its password"])
+                == ["the password of the role role-7 is set from the secret role-7"])
         let task = try #require(look.plan.steps.first?.action.task as? GiveRoles)
         let sql = try task.script(look.blueprint)
         #expect(sql.contains("PASSWORD 'SCRAM-SHA-256$") && !sql.contains("s3cret"))

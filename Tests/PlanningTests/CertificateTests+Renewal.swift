@@ -146,10 +146,10 @@ extension CertificateTests {
                 Blocker(
                     object: "node-2",
                     seen: "the certificate of node-2 expired at 1970-04-01T01:46:40Z",
-                    expected: "a valid certificate before its containers start",
+                    expected: "a valid certificate before the server's containers start",
                     remedy:
                         "Provide the secret authority of the CA that signed the certificate, and run this"
-                        + " command again: it renews the certificate first. If that secret is lost,"
+                        + " command again to renew the certificate. If that secret is lost,"
                         + " rotate the CA as described in docs/network.md.",
                     code: .certificateBlocksStart
                 )
@@ -209,8 +209,8 @@ extension CertificateTests {
         #expect(
             again.plan.notes.map(\.line).filter { $0.holds(weak) } == [
                 "[ca-secret-weak] " + weak
-                    + ", and any client can test guesses against a certificate. Replace it with"
-                    + " a secret from openssl rand -hex 24, which rotates the CA: see"
+                    + ". Any client could brute-force it from a certificate. Replace it with"
+                    + " a secret from openssl rand -hex 24. This rotates the CA; see"
                     + " docs/network.md"
             ])
         for text in ["abcdefghijklmnopqrstuvwxyz012345", "01101001100101101000011101011110"] {

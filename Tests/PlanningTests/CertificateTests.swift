@@ -256,8 +256,9 @@ struct CertificateTests {
             ),
             (
                 root.key, below.pem,
-                "ca.pem does not start with the certificate for the key ca-key; expected"
-                    + " a certificate and a key of the same CA"
+                "ca.pem does not start with a certificate that matches the private key"
+                    + " ca-key; expected"
+                    + " a certificate and a key that belong to the same CA"
             ),
             (
                 leaf.key, leaf.pem,

@@ -23,7 +23,7 @@ import Testing
         #expect(
             verdict()
                 == .refused(
-                    "etcd-2 is running and answering again, so it was not changed. Run plan again"
+                    "etcd-2 is running and responding again, so it was not changed. Run plan again"
                 ))
         let answer = world.observed.etcd["etcd-2"]
         world.observed.etcd["etcd-2"] = .unreachable("refused")

@@ -51,9 +51,8 @@ struct EtcdRoomTests {
             #expect(plan.steps == [])
             #expect(
                 plan.concerns.first { $0.kind == .etcdSpace }?.remedy
-                    == "the space is in use and cannot be reclaimed: raise"
-                    + " ETCD_QUOTA_BACKEND_BYTES in etcd.environment,"
-                    + " and apply")
+                    == "raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because"
+                    + " the space is in use and cannot be reclaimed")
             // A full one takes no change before it was made to take writes.
             world.desired.etcd.environment["ETCD_QUOTA_BACKEND_BYTES"] = "4294967296"
             let steps = try world.plan().steps.map(\.id)

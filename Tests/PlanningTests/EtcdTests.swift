@@ -70,7 +70,7 @@ import Testing
         #expect(guards.contains(rule))
         #expect(
             try verdict(rule, world)
-                == .mustLast("no etcd member answers yet; waiting for one", after: .seconds(20)))
+                == .mustLast("waiting for an etcd member to respond", after: .seconds(20)))
         let members = try #require(try converged().observed.etcd["etcd-1"]?.value?.members)
         var answer = ObservedEtcd(
             isHealthy: false, members: members, memberID: members[0].id, leaderID: members[1].id)
@@ -163,7 +163,7 @@ import Testing
             Blocker(
                 object: "etcd", seen: "this compose service runs the member etcd-1 on node-1",
                 expected: "the manifest to declare each member with its service name",
-                remedy: "These members belong to the cluster and do not need to be stopped."
+                remedy: "Leave these members running, because they belong to the cluster."
                     + " Declare them under"
                     + " etcd.members: etcd-1: { node: node-1, service: etcd }",
                 code: .serviceNameMismatch)

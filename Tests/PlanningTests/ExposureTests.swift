@@ -44,7 +44,7 @@ extension World {
             plan.notes == [
                 .advice(
                     .portsExposed,
-                    "these services are open on all addresses without a password, so anyone"
+                    "these services listen on all addresses without a password, so anyone"
                         + " can take over or delete the cluster: etcd-1,"
                         + " etcd-2, etcd-3, postgres-1, postgres-2, postgres-3; these services are"
                         + " readable by anyone who can reach the server: haproxy. To close these ports, apply with"
@@ -261,7 +261,8 @@ extension World {
                     object: "etcd-1", seen: "its peer URL in etcd is http://10.0.0.11:2380",
                     expected: "http://192.168.0.1:2380, its address after this change",
                     remedy:
-                        "Update the peer URL in etcd while the old address still answers. Run on"
+                        "Update the peer URL in etcd while the old address is still"
+                        + " reachable. Run on"
                         + " node-1:"
                         + " cd /opt/crm && docker compose -p crm exec etcd-1 etcdctl member update"
                         + " 1 --peer-urls=http://192.168.0.1:2380. Repeat this for each member,"

@@ -29,7 +29,8 @@ import Testing
         world.change(container: "etcd-2", on: "node-2") { $0.environment["ETCD_DATA_DIR"] = nil }
         #expect(
             try seen(world) == [
-                "etcd-2 on node-2: it has its data in the image's default directory, which is not a mount;"
+                "etcd-2 on node-2: its data is in the image's default directory, which is not"
+                    + " a mount;"
                     + " it mounts certs:/certs, etcd-old:/var/lib/etcd"
             ])
     }

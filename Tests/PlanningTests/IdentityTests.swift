@@ -84,9 +84,11 @@ import Testing
                     seen:
                         "it is the leader, but its container is not on any server in the manifest",
                     expected: "every member on a server that is in the manifest",
-                    remedy: "Add its server back to nodes. Then pin members to the other servers"
-                        + " or lower replicas, and apply: that removes the member. Then remove the"
-                        + " server from nodes.", code: .memberOnUndeclaredServer)))
+                    remedy: "Add the member's server back under nodes. To remove the member,"
+                        + " pin members to the other servers"
+                        + " or lower postgres.replicas, and apply. Only then remove the server"
+                        + " from the manifest.",
+                    code: .memberOnUndeclaredServer)))
     }
 
     @Test("a silent member that Patroni lists on a server that left must stop the plan too")

@@ -94,7 +94,10 @@ struct LeaderAccessTests {
         #expect(repair.steps == [] && repair.blockers == [])
         #expect(
             repair.notes.map(\.line).contains {
-                $0.contains("its data is not replaced, because postgres-3 cannot clone postgres-1")
+                $0.contains(
+                    "this plan does not re-clone the member, because postgres-3"
+                        + " cannot clone postgres-1"
+                )
             })
     }
 
@@ -116,7 +119,7 @@ struct LeaderAccessTests {
             Issue.record("\(try check(world))")
             return
         }
-        #expect(reason.hasSuffix("WAL archiving, which is failing: no such key"))
+        #expect(reason.hasSuffix("cannot be cloned while WAL archiving is failing: no such key"))
         world.observed.activity?["postgres-1"] = .known(PostgresActivity(isKnown: true))
         #expect(try check(world) == .holds)
     }

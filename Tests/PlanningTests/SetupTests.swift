@@ -50,9 +50,10 @@ struct SetupTests {
             plan.notes == [
                 .advice(
                     .dockerSwarmMember,
-                    "node-2 is a member of a docker swarm, where dockerd does not start with"
-                        + " live-restore. That step is skipped, so restarting docker there restarts"
-                        + " PostgreSQL. If /etc/docker/daemon.json turns live-restore on, remove"
+                    "node-2 is part of a docker swarm, and dockerd cannot start in swarm mode"
+                        + " with live-restore. Matriarch does not enable it, so restarting"
+                        + " docker on this server also restarts"
+                        + " PostgreSQL. If /etc/docker/daemon.json enables live-restore, remove"
                         + " that"
                         + " setting before the next reboot")
             ])

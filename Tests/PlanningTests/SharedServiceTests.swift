@@ -57,7 +57,7 @@ struct SharedServiceTests {
                             + " node-2, pg-3 on node-3",
                         expected: "the manifest to declare each member with its service name",
                         remedy:
-                            "These members belong to the cluster and do not need to be stopped."
+                            "Leave these members running, because they belong to the cluster."
                             + " Declare them under postgres.members: pg-1: { node: node-1, service:"
                             + " postgres },"
                             + " pg-2: { node: node-2, service: postgres }, pg-3: { node: node-3,"

@@ -109,7 +109,7 @@ struct SpiloUsersTests {
         world.desired.services[0].kind = .realtime
         #expect(
             try world.plan().steps.first?.causes.first?.description.hasPrefix(
-                "the schema, roles and publication for realtime are missing") == true)
+                "the schema, roles and publication for the realtime service are missing") == true)
         world.desired.services[0].kind = .rest
         let first = second.replacing(#""revision":2"#, with: #""revision":1"#)
         world.change("node-1") { $0.files[path] = ObservedFile(first, mode: marker.mode) }
@@ -118,7 +118,8 @@ struct SpiloUsersTests {
         #expect(
             steps.first?.causes == [
                 .broken(
-                    "anon and the other API roles can become superuser through extensions such as"
+                    "the role anon and the other API roles can become superuser through extensions"
+                        + " such as"
                         + " set_user. This step revokes that access"),
                 .topology("existing objects and data are kept"),
             ])
@@ -154,7 +155,8 @@ struct SpiloUsersTests {
         #expect(
             try world.plan().steps.map(\.causes.first) == [
                 .broken(
-                    "newer PostgreSQL images prevent realtime from reading the WAL unless its"
+                    "newer PostgreSQL images prevent the realtime service from reading the"
+                        + " WAL unless its"
                         + " output plugin is explicitly allowed. This step allows the plugin")
             ])
     }

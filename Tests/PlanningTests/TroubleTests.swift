@@ -74,7 +74,8 @@ import Testing
         #expect(
             database.causes == [
                 .topology(
-                    "the password of authenticator is set to the current value of its secret,"
+                    "the password of the role authenticator is set to the current value of"
+                        + " its secret,"
                         + " for use by rest")
             ])
         let service = try #require(plan.steps.first { $0.id == "recreate:rest@node-1" })

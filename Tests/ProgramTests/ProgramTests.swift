@@ -294,7 +294,9 @@ struct ProgramTests {
             environment: secrets)
         let apply = try Program.run("apply", path, "--yes", "--plan", plan, environment: secrets)
         #expect(apply.status == 1)
-        #expect(apply.errors.contains("The reviewed plan could therefore not be confirmed"))
+        #expect(
+            apply.errors.contains(
+                "Nothing was changed, because the reviewed plan could not be verified"))
         let seen = try folder.write("good", to: "seen.json")
         let observe = try Program.run("observe", path, "-o", seen)
         #expect(observe.status == 1)
@@ -381,7 +383,7 @@ struct ProgramTests {
         let outcome = try Program.run(
             "plan", try folder.write(manifest, to: "shop.yaml"), environment: secrets)
         #expect(outcome.status == 1)
-        #expect(outcome.errors == "matriarch: shop: not everything could be checked: n-1\n")
+        #expect(outcome.errors == "matriarch: shop: the following could not be checked: n-1\n")
         #expect(outcome.output.contains("n-1 could not be checked"))
         #expect(!outcome.output.contains("bootstrap"))
     }

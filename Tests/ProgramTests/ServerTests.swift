@@ -66,7 +66,7 @@ struct ServerTests {
         let plan = try Program.run("plan", manifest, environment: environment)
         #expect(plan.status == 1, sourceLocation: location)
         #expect(
-            plan.errors == "matriarch: shop: not everything could be checked: n-1\n",
+            plan.errors == "matriarch: shop: the following could not be checked: n-1\n",
             sourceLocation: location)
         let line =
             "  ! [server-unreachable] n-1 could not be checked: \(reason)\(reason.hasSuffix(".") ? "" : ".")"
@@ -196,7 +196,7 @@ struct ServerTests {
         #expect(
             plan.errors.split(separator: "\n") == [
                 "shop: postgres-1 is starting; apply would wait for that first",
-                "matriarch: shop: not everything could be checked: n-1",
+                "matriarch: shop: the following could not be checked: n-1",
             ])
         #expect(!plan.output.contains("apply would wait"))
     }
@@ -216,7 +216,7 @@ struct ServerTests {
         let silent = try manifest(port: listener.port, ssh: "connectTimeout: 1s")
         let outcome = try Program.run("plan", silent, environment: secrets)
         #expect(outcome.status == 1)
-        #expect(outcome.errors == "matriarch: shop: not everything could be checked: n-1\n")
+        #expect(outcome.errors == "matriarch: shop: the following could not be checked: n-1\n")
     }
 
     @Test("unlock and history: a server that cannot be asked is named, and ends with 1")

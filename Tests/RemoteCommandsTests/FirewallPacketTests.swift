@@ -91,9 +91,10 @@ struct FirewallPacketTests {
                 == .failed(
                     "check the new firewall rules of a on b: exit status 1: the new rules block this"
                         + " server's containers from 10.0.0.1 (ports 2379 2380 5433 8008), so they are"
-                        + " rolled back. The connections arrive from an address that the manifest does"
-                        + " not list: one of this server's own (10.0.0.9 10.0.0.2), or that of a NAT"
-                        + " gateway in between. Add that address to firewall.servers, and apply again"
+                        + " rolled back. The connections come from an address that is not in"
+                        + " the manifest: either another address of this server (10.0.0.9"
+                        + " 10.0.0.2) or a NAT gateway. Add that address to firewall.servers,"
+                        + " and apply again"
                 ))
         #expect(servers.tables == "")
         #expect(!FileManager.default.fileExists(atPath: confirmed))

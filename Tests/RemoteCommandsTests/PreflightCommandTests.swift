@@ -71,8 +71,9 @@ struct PreflightCommandTests {
                     errors:
                         "the object storage did not accept a test object; the check reports: The"
                         + " store refuses the key: with s3.lock, uploads need s3:PutObject and s3:PutObjectRetention. No settings were"
-                        + " changed on the members. Check that the object storage is reachable, and check the"
-                        + " backups block and its secrets. Then apply again\n"
+                        + " changed on the members. Check that the object storage is"
+                        + " reachable and that the backup settings and S3 credentials are"
+                        + " correct. Then apply again\n"
                 ))
     }
 }

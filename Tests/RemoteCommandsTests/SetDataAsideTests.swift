@@ -223,8 +223,9 @@ struct SetDataAsideTests {
         }
         #expect(
             try advice(#"{"place" : "75123", "reindex" : ["crm", "shop"], "bytes" : 7}"#)
-                == "the restored indexes were built with a different collation version than this image"
-                + " has, so queries may miss rows. Run REINDEX DATABASE in crm, shop;"
+                == "the restored indexes were built with a different collation version than"
+                + " this image provides, so queries may miss rows. Run REINDEX DATABASE"
+                + " in crm, shop;"
                 + " see the section on collations in docs/changes.md")
         // What an earlier release restored does not tell.
         for answer in [Self.restored, #"{"place" : "75123", "reindex" : null}"#] {

@@ -6,5 +6,5 @@ cluster.yaml: &origin
   backups: { store: { s3: { bucket: shop-backups }, accessKey: { secret: key }, secretKey: { secret: secret } } }
 staging.yaml: { <<: *origin, name: staging }
 run: matriarch restore cluster.yaml --to latest --as staging.yaml --accept data-loss --yes
-has: a clone needs different servers from shop
+has: a clone needs servers that shop does not use
 exit: 3

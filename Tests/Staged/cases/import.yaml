@@ -157,7 +157,7 @@ run: >-
 has:
   - "name: crm-prod"
   - "database: crm"
-  - largest of crm, metrics
+  - largest of the databases crm, metrics
   - "container_name: pg"
   - "services.tool is omitted: it has privileged: true"
   - services.proxy is omitted

@@ -20,7 +20,7 @@ run: >-
 has:
   - "a: the login shell exited.* before it started.*the key cannot run other commands: use another key"
   - "b .*the login failed: .* was refused by the server"
-  - "not everything could be checked: a, b, c"
+  - "the following could not be checked: a, b, c"
 exit: 1
 ---
 right: A server that the proposal moves is not asked, and never taken for the old one.

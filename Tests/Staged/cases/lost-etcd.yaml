@@ -50,7 +50,7 @@ world:
     c: { containers: { postgres-3: { state: exited } } }
   patroni: { leader: nobody, members: { postgres-1: { dcs_last_seen: 1000 } } }
 run: matriarch plan cluster.yaml
-has: matriarch recover cluster.yaml --dry-run shows whether postgres-1 lacks any data that exists on postgres-2, postgres-3
+has: "postgres-1 may be missing data that exists on postgres-2, postgres-3. To check, run: matriarch recover cluster.yaml --dry-run"
 ---
 right: That command brings the newest data back, and nothing is lost.
 cluster.yaml: {}

@@ -17,7 +17,7 @@ world:
     activity:
       postgres-1: '{"archives": true, "archiving": {"file": "000000010000000000000007", "seconds": 7200}}'
 run: matriarch status cluster.yaml
-has: has archived no WAL for 2 h,.*000000010000000000000007
+has: has not archived any WAL for 2 h,.*000000010000000000000007
 exit: 1
 ---
 right: Where it works nothing is said.

@@ -25,7 +25,7 @@ world:
     activity:
       postgres-1: '{"oldest": {"seconds": 9000, "user": "etl", "application": "nightly", "pid": 71}}'
 run: matriarch status cluster.yaml
-has: ["needs attention: a transaction by etl", "next +if the transaction is not needed.*matriarch psql cluster.yaml: SELECT pg_terminate_backend.71."]
+has: ["needs attention: a transaction by the role etl", "next +if the transaction is not needed.*matriarch psql cluster.yaml and terminate its session: SELECT pg_terminate_backend.71."]
 exit: 0
 ---
 right: Sessions that wait for an application's own lock are no trouble.
