@@ -24,8 +24,7 @@ extension LabTests {
                 environment: try Lab.secrets(), limit: .seconds(1800))
             defer {
                 controller.terminate()
-                try? controller.wait().text.write(
-                    to: folder.appending(path: "log"), atomically: true, encoding: .utf8)
+                print("The controller's log:\n\(controller.wait().text)")
             }
             var rounds = 0
             try DefaultCluster.withWriters("twenty minutes of renewals") {
@@ -37,13 +36,7 @@ extension LabTests {
                         try #require(login.status == 0, "port \(port): \(login.text)")
                     }
                     for member in Lab.threeMembers {
-                        // A busy machine delays the answer, so only an error or a long silence fails.
-                        let answer = try run(
-                            "curl",
-                            [
-                                "-fsS", "-m", "30", "--cacert", DefaultCluster.authority,
-                                "https://\(member.host):\(member.port)/liveness",
-                            ])
+                        let answer = try askPatroni(at: "\(member.host):\(member.port)")
                         try #require(
                             answer.status == 0, "Patroni on \(member.host): \(answer.text)")
                     }
@@ -53,6 +46,22 @@ extension LabTests {
             }
             print("measured: \(rounds) rounds of verified connections")
             #expect(try Lab.allStarts() == starts, "the unapproved image was applied")
+        }
+
+        /// Patroni closes its listener to load a certificate, which refuses or resets a connection at that moment.
+        /// Only those errors are retried. A certificate that fails verification is curl's exit code 60.
+        private func askPatroni(at address: String) throws -> Outcome {
+            let words = [
+                "-fsS", "-m", "30", "--cacert", DefaultCluster.authority,
+                "https://\(address)/liveness",
+            ]
+            var answer = try run("curl", words)
+            try Lab.until("Patroni at \(address) listens again") {
+                guard [7, 35, 52, 56].contains(answer.status) else { return true }
+                answer = try run("curl", words)
+                return false
+            }
+            return answer
         }
     }
 }
