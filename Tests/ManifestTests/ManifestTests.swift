@@ -94,7 +94,7 @@ struct ManifestTests {
             cluster.nodes == [
                 Node(name: "hil-1", address: "203.0.113.10", ssh: SSHSettings(user: "root"))
             ])
-        #expect(cluster.secrets["superuser"] == .environment("SUPERUSER_PASSWORD"))
+        #expect(cluster.secrets["superuser"] == .environment("PGPASSWORD_SUPERUSER"))
         #expect(cluster.etcd.members == [EtcdMember(name: "etcd", node: "hil-1")])
         #expect(
             cluster.postgres.members == [

@@ -174,17 +174,15 @@ struct ValueTests {
         values["supabase_admin"] = Secret("of/openssl")
         #expect(
             RuntimeChecks.warnings(about: Secrets(values), for: desired) == [
-                "the secret realtime-encryption has the wrong length for realtime: DB_ENC_KEY"
-                    + " must be"
-                    + " exactly 16 bytes",
-                "the secret secret-key-base has the wrong length for realtime:"
-                    + " SECRET_KEY_BASE must be at"
-                    + " least 64 bytes",
-                "the secret jwt has the wrong length for rest: PGRST_JWT_SECRET must be at"
-                    + " least 32 bytes",
                 "studio may fail to connect to the database: the secret supabase_admin"
                     + " contains one of the characters / @ # ? %, which have a special"
                     + " meaning in a connection URI",
+                "the secret jwt has the wrong length for rest: PGRST_JWT_SECRET must be at"
+                    + " least 32 bytes",
+                "the secret realtime-encryption has the wrong length for realtime: DB_ENC_KEY"
+                    + " must be exactly 16 bytes",
+                "the secret secret-key-base has the wrong length for realtime:"
+                    + " SECRET_KEY_BASE must be at least 64 bytes",
             ])
     }
 

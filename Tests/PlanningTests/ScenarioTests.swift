@@ -32,7 +32,8 @@ import Testing
         let (text, json) = (status.text(.plain), status.json())
         #expect(text.split(separator: "\n").first?.contains(first.text) == true)
         let planText = PlanText.render(plan, style: .plain)
-        if !planText.contains(first.text) {
+        // A plan has a step for a pending scale-down, and no warning.
+        if first.code != .scaleDownPending, !planText.contains(first.text) {
             // A plan quotes the evidence only once, so a step or a note may have it instead.
             let name = "\(first.object)"
             let evidence =

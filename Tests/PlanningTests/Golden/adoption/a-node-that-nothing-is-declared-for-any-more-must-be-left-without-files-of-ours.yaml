@@ -13,5 +13,5 @@ plan: |
   [1,2] -> #7 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-3
   [3,6,7] -> #8 remove:postgres-3, replicaRestart, no longer in the manifest
   [8] -> #9 remove:etcd-3@node-3, no longer in the manifest
-  [8] -> #10 remove:haproxy@node-3, writePause, no longer in the manifest; clients that connect through it need another address
+  [8] -> #10 remove:haproxy@node-3, writePause, no longer in the manifest; clients that connect through this service must use another address
   [9,10] -> #11 remove-files:node-3, no longer in the manifest

@@ -9,4 +9,4 @@ plan: |
 seen: { etcd-3: removed }
 only: [bootstrap, blocked]
 plan: |
-  blocked: [unknown-volumes] node-3: the project has existing volumes: etcd-3; expected no volumes before a new cluster is created. To do: No container uses them. If they hold a cluster's data, start its containers and try again: Matriarch adopts it. If not, remove them (docker volume rm).
+  blocked: [unknown-volumes] node-3: the project has existing volumes: etcd-3; expected no volumes before a new cluster is created. To do: If these volumes hold a cluster's data, start that cluster's containers and try again, so that Matriarch adopts it. Otherwise, remove the unused volumes (docker volume rm).

@@ -21,7 +21,7 @@ manifest: { postgres: { replicas: 1, members: { postgres-2: null } } }
 seen: { postgres-2: removed }
 only: [blocked]
 plan: |
-  blocked: [no-switchover-candidate] postgres-1: it is the leader, and no other member can be promoted (postgres-3 is excluded from promotion by tags); expected a healthy replica that is eligible for promotion. To do: Repair or add a replica, then try again.
+  blocked: [no-switchover-candidate] postgres-1: this member is the leader, and no other member can be promoted (postgres-3 is excluded from promotion by tags); expected a healthy replica that is eligible for promotion. To do: Repair or add a replica, then try again.
 ---
 # Declared so, and preferred.
 applied:

@@ -9,11 +9,11 @@ seen:
       stuckCopies: 2
       archiving: { file: "000000010000000000000001", reason: "ERROR: no such region" }
 plan: |
-  note: [member-left-alone] postgres-2: it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region; this plan does not change the member
-  note: [member-left-alone] postgres-3: it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region; this plan does not change the member
+  note: [member-left-alone] postgres-2: this plan skips the member because it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
+  note: [member-left-alone] postgres-3: this plan skips the member because it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
   alarm: postgres-2 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
   alarm: postgres-3 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
-  alarm: postgres-1 has archived no WAL since it was created, and 000000010000000000000001 is waiting: ERROR: no such region
+  alarm: postgres-1 has not archived any WAL since it was created, and the file 000000010000000000000001 is still pending: ERROR: no such region
 ---
 manifest: { postgres: { environment: { AWS_REGION: eu-south-1 } } }
 plan: |
@@ -25,7 +25,7 @@ plan: |
   [5] -> #6 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [6] -> #7 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [7] -> #8 recreate:postgres-1, replicaRestart, environment.AWS_REGION eu-south → eu-south-1
-  alarm: postgres-1 has archived no WAL since it was created, and 000000010000000000000001 is waiting: ERROR: no such region
+  alarm: postgres-1 has not archived any WAL since it was created, and the file 000000010000000000000001 is still pending: ERROR: no such region
 ---
 only: ["recreate:"]
 details: |

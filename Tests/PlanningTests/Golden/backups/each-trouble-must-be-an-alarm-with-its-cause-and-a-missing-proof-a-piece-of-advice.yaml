@@ -44,7 +44,7 @@ plan: |
 ---
 seen: { backups@node-1: { backups: { 0: { proofs: [] } } } }
 plan: |
-  note: [restore-test-due] no backup has been tested by a restore yet. To run a restore test: matriarch backup verify
+  note: [restore-test-due] no restore test has been run yet. To run a restore test: matriarch backup verify
 ---
 # With such a key the bucket had grown for ever, and nobody was told.
 from: bases/with-backups

@@ -11,4 +11,4 @@ seen:
   postgres-1: { postgres: { idleSlot: { name: cdc, isRead: false, held: 5000MiB, growth: 0 } } }
 concerns: |
   exit 0
-  warning slot postgres-1: the replication slot cdc on postgres-1 is inactive, so PostgreSQL retains 4.8 GiB of WAL for it. To do: if cdc is no longer needed, remove it from postgres.slots, set postgres.configuration.slots.cdc to null, and apply
+  warning slot postgres-1: the replication slot cdc on postgres-1 is inactive, so PostgreSQL retains 4.8 GiB of WAL for it. To do: if the slot cdc is no longer needed, remove it from postgres.slots, set postgres.configuration.slots.cdc to null, and apply

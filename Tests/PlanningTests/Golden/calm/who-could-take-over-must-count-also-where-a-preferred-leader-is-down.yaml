@@ -1,7 +1,8 @@
 # verify said that nobody could, or named the preferred one, which did not run.
 applied: { rollout: { preferredLeader: postgres-2 } }
 only: [ready for failover]
-verify: nothing
+verify: |
+  holds: a replica is ready for failover: postgres-2, 0 B behind
 ---
 seen: { postgres-2: { state: start failed, replicationState: null } }
 concerns: |
@@ -9,7 +10,8 @@ concerns: |
   critical replica postgres-2: postgres-2 failed to start. To do: check the log: matriarch logs postgres-2 --errors
 ---
 only: [ready for failover]
-verify: nothing
+verify: |
+  holds: a replica is ready for failover: postgres-3, 0 B behind
 ---
 # So must whatever hands the lead over at once.
 command: switchover
@@ -22,8 +24,10 @@ plan: |
 seen: { node-2: no route to host }
 command: apply
 only: [ready for failover]
-verify: nothing
+verify: |
+  holds: a replica is ready for failover: postgres-3, 0 B behind
 ---
 seen: { node-3: no route to host }
 only: [ready for failover]
-verify: nothing
+verify: |
+  unknown: a replica is ready for failover: it is unknown whether a failover from postgres-1 is possible, because node-2, node-3 could not be checked

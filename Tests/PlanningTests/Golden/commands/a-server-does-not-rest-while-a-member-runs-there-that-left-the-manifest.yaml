@@ -2,4 +2,4 @@
 manifest: { postgres: { replicas: 1, members: { postgres-3: null } } }
 command: maintain node-3
 plan: |
-  blocked: [undeclared-member-running] postgres-3: it is running, but the manifest declares fewer members; expected only declared members, because this member would not be stopped. To do: Run matriarch apply first to remove this member.
+  blocked: [undeclared-member-running] postgres-3: it is running, but the manifest declares fewer members; expected every running member to be in the manifest, because undeclared members are not stopped. To do: Run matriarch apply first to remove this member.

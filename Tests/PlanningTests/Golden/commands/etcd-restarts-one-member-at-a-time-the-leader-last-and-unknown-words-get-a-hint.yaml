@@ -30,7 +30,7 @@ details: |
 ---
 command: restart postgers-2
 plan: |
-  refused: crm has no postgers-2; did you mean postgres-2?
+  refused: crm has no member or service named postgers-2; did you mean postgres-2?
 ---
 command: restart haproxy@node-1
 plan: |

@@ -4,7 +4,7 @@ plan: |
   [] -> #1 restart-postgres:postgres-2, replicaRestart, a restart was requested
   [1] -> #2 restart-postgres:postgres-3, replicaRestart, a restart was requested
   [2] -> #3 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
-  [3] -> #4 switchover:postgres-2, writePause, postgres-1 is the leader, and the switchover restarts its PostgreSQL server
+  [3] -> #4 switchover:postgres-2, writePause, postgres-1 is the leader, so the switchover itself restarts PostgreSQL on it
 details: |
   restart-postgres:postgres-2
     does patroni restart_now member=postgres-2

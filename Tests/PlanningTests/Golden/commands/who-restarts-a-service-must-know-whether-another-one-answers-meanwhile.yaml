@@ -15,4 +15,5 @@ plan: nothing
 ---
 manifest: { services: { web: { image: "r:2" }, reports: { image: "r:2" } } }
 only: [unavailable for a few seconds]
-plan: nothing
+plan: |
+  note: [service-briefly-unavailable] reports: unavailable for a few seconds during the restart, because no other server runs the same service

@@ -7,7 +7,7 @@ seen: { node-1: { freeSpace: 3MiB, diskSize: 20GiB } }
 concerns: |
   exit 1
   critical cluster crm: writes are failing because the disk on node-1 is full. To do: switch over to postgres-2 on node-2: matriarch switchover --to postgres-2 --accept archive-gap
-  critical disk node-1: node-1 has 3.0 MiB of 20 GiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
+  critical disk node-1: node-1 has 3.0 MiB of 20 GiB free in Docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
 ---
 # Writes that the leader refuses.
 from: bases/the-leader-says-how-it-is
@@ -42,7 +42,7 @@ from: bases/the-leader-says-how-it-is
 seen: { postgres-1: { postgres: { unconfirmed: 3 } } }
 concerns: |
   exit 1
-  critical cluster crm: writes are failing because no synchronous standby has confirmed 3 commits on postgres-1. To do: check the replicas' logs: matriarch logs postgres --errors
+  critical cluster crm: writes are failing because postgres-1 is waiting for a synchronous standby to confirm 3 commits. To do: check the replicas' logs: matriarch logs postgres --errors
 ---
 # No transaction numbers.
 from: bases/the-leader-says-how-it-is
@@ -165,13 +165,13 @@ applied: {}
 seen: { node-1: { freeSpace: 30GiB, diskSize: 1TiB } }
 concerns: |
   exit 0
-  warning disk node-1: node-1 has 30 GiB of 1.0 TiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
+  warning disk node-1: node-1 has 30 GiB of 1.0 TiB free in Docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
 ---
 # A leader's disk with 8 GiB.
 seen: { node-1: { freeSpace: 8GiB } }
 concerns: |
   exit 1
-  critical disk node-1: node-1 has 8.0 GiB of 1.0 TiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
+  critical disk node-1: node-1 has 8.0 GiB of 1.0 TiB free in Docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
 ---
 # A disk that an archive fills.
 from: bases/the-leader-says-how-it-is
@@ -182,14 +182,14 @@ seen:
 concerns: |
   exit 1
   critical disk postgres-1: postgres-1 is retaining WAL that cannot be archived; the disk will be full in about 2 h. To do: fix WAL archiving, or free up disk space on the server of postgres-1
-  critical archive the WAL archive: postgres-1 has archived no WAL for 2 h, and 000000010000000000000007 is waiting. To do: check the log: matriarch logs postgres-1 --errors
+  critical archive the WAL archive: postgres-1 has not archived any WAL for 2 h, and the file 000000010000000000000007 is still pending. To do: check the log: matriarch logs postgres-1 --errors
 ---
 # An archive that fails.
 from: bases/the-leader-says-how-it-is
 seen: { postgres-1: { postgres: { archiving: { seconds: 7200, file: "000000010000000000000007" } } } }
 concerns: |
   exit 1
-  critical archive the WAL archive: postgres-1 has archived no WAL for 2 h, and 000000010000000000000007 is waiting. To do: check the log: matriarch logs postgres-1 --errors
+  critical archive the WAL archive: postgres-1 has not archived any WAL for 2 h, and the file 000000010000000000000007 is still pending. To do: check the log: matriarch logs postgres-1 --errors
 ---
 # An archive that lags.
 from: bases/the-leader-says-how-it-is
@@ -203,7 +203,7 @@ from: bases/the-leader-says-how-it-is
 seen: { postgres-1: { postgres: { connections: { open: 97 } } } }
 concerns: |
   exit 1
-  critical connections postgres-1: postgres-1 is refusing clients: 97 of 97 connections are in use. To do: terminate unneeded sessions, or raise max_connections in the manifest
+  critical connections postgres-1: postgres-1 has no connections left: 97 of 97 are in use. To do: terminate unneeded sessions, or raise max_connections in the manifest
 ---
 # Few connections.
 seen: { postgres-1: { postgres: { connections: { open: 90 } } } }
@@ -223,7 +223,7 @@ applied: {}
 seen: { postgres-2 postgres-3: { tags: { nofailover: true } } }
 concerns: |
   exit 1
-  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3: its tags prevent its promotion). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3: its tags prevent its promotion). To do: repair or add a replica. To see how, run: matriarch plan
 ---
 # A replica that does not stream.
 applied: {}
@@ -247,7 +247,7 @@ seen: { postgres-2: { tags: { nofailover: true } } }
 concerns: |
   exit 1
   critical replica postgres-3: postgres-3 has no container
-  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3 has no container). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3 has no container). To do: repair or add a replica. To see how, run: matriarch plan
 ---
 # A service whose container was removed.
 applied: {}
@@ -286,13 +286,13 @@ applied: {}
 seen: { postgres-1: { state: starting } }
 concerns: |
   exit 1
-  critical cluster crm: writes are failing because postgres-1 is the leader, but is starting. To do: check the log: matriarch logs postgres-1 --errors
+  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting. To do: check the log: matriarch logs postgres-1 --errors
 ---
 # A leader that is too slow.
 seen: { postgres-1: { state: unknown } }
 concerns: |
   exit 1
-  critical cluster crm: writes are failing because postgres-1 is the leader, but is not responding to its Patroni in time. To do: check the log: matriarch logs postgres-1 --errors
+  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is not answering Patroni in time. To do: check the log: matriarch logs postgres-1 --errors
 ---
 # No synchronous replica yet.
 applied: {}
@@ -310,7 +310,7 @@ seen:
       oldest: { seconds: 11000, user: etl, application: nightly }
 concerns: |
   exit 0
-  warning transaction postgres-1: a transaction by etl (nightly) on postgres-1 has been open for 3 h. To do: if the transaction is not needed, terminate it in matriarch psql
+  warning transaction postgres-1: a transaction by the role etl (nightly) on postgres-1 has been open for 3 h. To do: if the transaction is not needed, open matriarch psql and terminate its session
 ---
 # A dump that others wait for.
 from: bases/the-leader-says-how-it-is
@@ -322,7 +322,7 @@ seen:
       waiting: 4
 concerns: |
   exit 1
-  critical transaction postgres-1: a transaction by postgres (pg_dump) on postgres-1 has been open for 6 min, and 4 sessions are waiting for locks. To do: if the transaction is not needed, terminate it in matriarch psql: SELECT pg_terminate_backend(71)
+  critical transaction postgres-1: a transaction by the role postgres (pg_dump) on postgres-1 has been open for 6 min, and 4 sessions are waiting for locks. To do: if the transaction is not needed, open matriarch psql and terminate its session: SELECT pg_terminate_backend(71)
 ---
 # A prepared transaction.
 from: bases/the-leader-says-how-it-is
@@ -331,7 +331,7 @@ seen:
     postgres: { prepared: { seconds: 1200, name: t1, database: crm, isWaitedFor: false } }
 concerns: |
   exit 0
-  warning prepared postgres-1: the prepared transaction t1 in crm has held its locks for 20 min. To do: check with its owner, then run COMMIT PREPARED or ROLLBACK PREPARED in matriarch psql, in the database crm
+  warning prepared postgres-1: the prepared transaction t1 in the database crm has held its locks for 20 min. To do: check with the transaction's owner. Then open matriarch psql, connect to the database crm, and run COMMIT PREPARED or ROLLBACK PREPARED
 ---
 # A slot that nobody reads.
 from: bases/the-leader-says-how-it-is
@@ -339,7 +339,7 @@ seen:
   postgres-1: { postgres: { idleSlot: { name: old, isRead: false, held: 5000MiB, growth: 0 } } }
 concerns: |
   exit 0
-  warning slot postgres-1: the replication slot old on postgres-1 is inactive, so PostgreSQL retains 4.8 GiB of WAL for it. To do: if old is no longer needed, drop it in matriarch psql: SELECT pg_drop_replication_slot('old')
+  warning slot postgres-1: the replication slot old on postgres-1 is inactive, so PostgreSQL retains 4.8 GiB of WAL for it. To do: if the slot old is no longer needed, open matriarch psql and run: SELECT pg_drop_replication_slot('old')
 ---
 # A reader that catches up.
 from: bases/the-leader-says-how-it-is
@@ -348,7 +348,7 @@ seen:
     postgres: { idleSlot: { name: postgres_2, isRead: true, held: 5000MiB, growth: 1000MiB } }
 concerns: |
   exit 0
-  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: postgres-2 needs that WAL; find out why it is behind: matriarch logs postgres-2 --errors
+  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which needs that WAL, is behind: matriarch logs postgres-2 --errors
 ---
 # A reader far behind, beside a small slot that nobody reads.
 from: bases/the-leader-says-how-it-is
@@ -359,7 +359,7 @@ seen:
       slowReader: { name: postgres_2, isRead: true, held: 5000MiB, growth: 0 }
 concerns: |
   exit 0
-  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: postgres-2 needs that WAL; find out why it is behind: matriarch logs postgres-2 --errors
+  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which needs that WAL, is behind: matriarch logs postgres-2 --errors
 ---
 # A replica that starts.
 applied: {}
@@ -391,7 +391,7 @@ seen:
   postgres-2 postgres-3: { location: 4294967296, receivedLocation: 4294967296 }
 concerns: |
   exit 1
-  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: it lacks 1.0 GiB of WAL, more than maximum_lag_on_failover; postgres-3: it lacks 1.0 GiB of WAL, more than maximum_lag_on_failover). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: it is 1.0 GiB behind, which exceeds maximum_lag_on_failover; postgres-3: it is 1.0 GiB behind, which exceeds maximum_lag_on_failover). To do: repair or add a replica. To see how, run: matriarch plan
 ---
 # A server in maintenance.
 from: bases/node-3-is-in-maintenance
@@ -404,7 +404,7 @@ applied: {}
 seen: { etcd-1: { size: 1800MiB } }
 concerns: |
   exit 0
-  warning etcd_space etcd-1: etcd-1 has a database of 1.7 GiB, and rejects writes at its quota of 2.0 GiB. To do: compact and defragment etcd, one member at a time: matriarch apply
+  warning etcd_space etcd-1: etcd-1 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: compact and defragment etcd, one member at a time: matriarch apply
 ---
 # A full etcd.
 applied: {}
@@ -433,13 +433,14 @@ seen:
   postgres-1: { postgres: { certificate: { end: "Jan 20 15:00:00 2027 GMT", isDue: true } } }
 concerns: |
   exit 0
-  warning certificate postgres-1: the certificate of postgres-1 expires on Jan 20 15:00:00 2027 GMT. To do: replace the files in ssl_cert_file and ssl_key_file on postgres-1, then reload PostgreSQL
+  warning certificate postgres-1: the certificate of postgres-1 expires on Jan 20 15:00:00 2027 GMT. To do: replace the files that ssl_cert_file and ssl_key_file point to on postgres-1, then reload PostgreSQL
 ---
 # A member too many.
 applied: {}
 manifest: { postgres: { replicas: 1, members: { postgres-3: null } } }
 concerns: |
   exit 0
+  warning undeclared postgres-3: postgres-3 on node-3 is no longer in the manifest, and the next apply removes it
 ---
 # A cluster where nobody leads.
 applied: {}
@@ -535,4 +536,4 @@ applied: {}
 seen: { node-1 node-2 node-3: { clock: 100000 }, haproxy@node-2: { container: { restartCount: 7, startedAt: 99880 } } }
 concerns: |
   exit 0
-  warning crash haproxy on node-2: haproxy on node-2 has exited 7 times, most recently 2 min ago, and docker restarted it. To do: check the log: matriarch logs haproxy@node-2 --errors
+  warning crash haproxy on node-2: haproxy on node-2 has exited 7 times, most recently 2 min ago, and was restarted by Docker. To do: check the log: matriarch logs haproxy@node-2 --errors

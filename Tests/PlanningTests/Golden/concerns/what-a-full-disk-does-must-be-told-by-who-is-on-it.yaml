@@ -2,7 +2,7 @@
 seen: { node-2: { freeSpace: 3MiB } }
 concerns: |
   exit 1
-  critical disk node-2: node-2 has 3.0 MiB free in docker's data directory; postgres-2 will stop when the disk is full. To do: free up disk space on node-2, or enlarge the disk
+  critical disk node-2: node-2 has 3.0 MiB free in Docker's data directory; postgres-2 will stop when the disk is full. To do: free up disk space on node-2, or enlarge the disk
 ---
 applied: { etcd: { dataPath: /srv/etcd } }
 seen:
@@ -26,4 +26,4 @@ applied: { etcd: { members: { etcd-3: null } } }
 seen: { node-2: { freeSpace: 3MiB } }
 concerns: |
   exit 1
-  critical disk node-2: node-2 has 3.0 MiB free in docker's data directory; when the disk is full, etcd will stop and writes will fail. To do: free up disk space on node-2, or enlarge the disk
+  critical disk node-2: node-2 has 3.0 MiB free in Docker's data directory; when the disk is full, etcd will stop and writes will fail. To do: free up disk space on node-2, or enlarge the disk

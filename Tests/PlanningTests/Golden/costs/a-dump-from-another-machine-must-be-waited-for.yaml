@@ -6,7 +6,7 @@ seen:
 only: [note, "recreate:postgres-2"]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  note: [backup-in-progress] postgres-2: a dump by nightly is running, and this plan waits for it to finish
+  note: [backup-in-progress] postgres-2: a dump by the role nightly is running, and this plan waits for it to finish
 details: |
   recreate:postgres-2
     does container recreate node=node-2 role=postgres service=postgres-2

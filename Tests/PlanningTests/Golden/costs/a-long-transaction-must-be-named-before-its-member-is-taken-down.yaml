@@ -9,4 +9,4 @@ plan: nothing
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 only: [note, "postgres-2:"]
 plan: |
-  note: [sessions-terminated] postgres-2: a transaction by etl (nightly) has been open for 3 h, and this plan will abort it
+  note: [sessions-terminated] postgres-2: a transaction by the role etl (nightly) has been open for 3 h, and this plan will abort it

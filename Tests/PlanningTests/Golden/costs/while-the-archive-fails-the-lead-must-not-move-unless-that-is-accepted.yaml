@@ -6,7 +6,7 @@ only: [recreate, switchover]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
   [1] -> #2 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [] -> #3 switchover:postgres-2, writePause, hazard archive-gap, postgres-1 is the leader and must be recreated; it has archived no WAL for 2 h, and 00000001000000AB is waiting. WAL that is not archived before the leader changes will be permanently missing from the archive
+  [] -> #3 switchover:postgres-2, writePause, hazard archive-gap, postgres-1 is the leader and must be recreated; it has not archived any WAL for 2 h, and the file 00000001000000AB is still pending. WAL that is not archived before the leader changes will be permanently missing from the archive
   [3] -> #4 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
 ---
 # A leader that is too busy to answer may have stopped archiving.

@@ -27,9 +27,9 @@ seen: { etcd-1 etcd-2 etcd-3: { used: 1700MiB } }
 plan: nothing
 concerns: |
   exit 0
-  warning etcd_space etcd-1: etcd-1 has a database of 1.7 GiB, and rejects writes at its quota of 2.0 GiB. To do: the space is in use and cannot be reclaimed: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment, and apply
-  warning etcd_space etcd-2: etcd-2 has a database of 1.7 GiB, and rejects writes at its quota of 2.0 GiB. To do: the space is in use and cannot be reclaimed: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment, and apply
-  warning etcd_space etcd-3: etcd-3 has a database of 1.7 GiB, and rejects writes at its quota of 2.0 GiB. To do: the space is in use and cannot be reclaimed: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment, and apply
+  warning etcd_space etcd-1: etcd-1 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
+  warning etcd_space etcd-2: etcd-2 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
+  warning etcd_space etcd-3: etcd-3 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
 ---
 seen: { etcd-1 etcd-2 etcd-3: { used: null } }
 ---

@@ -7,14 +7,14 @@ seen:
 plan: |
   note: [container-adopted] etcd-1 on node-1 was made by hand and matches
   note: [container-adopted] etcd-2 on node-2 was made by hand and matches
-  note: [etcd-compaction-disabled] automatic compaction is disabled on etcd-1, etcd-2. etcd's database grows until it is full, and then writes fail. Set environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
+  note: [etcd-compaction-disabled] automatic compaction is disabled on etcd-1, etcd-2. etcd's database will grow until it is full, and writes will then fail. Set environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
 ---
 seen:
   etcd-1 etcd-2: { container: { environment: { ETCD_AUTO_COMPACTION_RETENTION: "0" } } }
 plan: |
   note: [container-adopted] etcd-1 on node-1 was made by hand and matches
   note: [container-adopted] etcd-2 on node-2 was made by hand and matches
-  note: [etcd-compaction-disabled] automatic compaction is disabled on etcd-1, etcd-2. etcd's database grows until it is full, and then writes fail. Set environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
+  note: [etcd-compaction-disabled] automatic compaction is disabled on etcd-1, etcd-2. etcd's database will grow until it is full, and writes will then fail. Set environment: { ETCD_AUTO_COMPACTION_RETENTION: 1h } under etcd, and apply
 ---
 # Its variables or its options say otherwise.
 seen:

@@ -11,16 +11,16 @@ plan: |
   [1,2,3] -> #4 check-etcd:etcd-1, etcd 3.6.4 does not start if its data contains v2 API keys
   [1,2,3] -> #5 check-etcd:etcd-2, etcd 3.6.4 does not start if its data contains v2 API keys
   [1,2,3] -> #6 check-etcd:etcd-3, etcd 3.6.4 does not start if its data contains v2 API keys
-  [4,5,6] -> #7 snapshot:etcd, a backup before the upgrade to etcd 3.6.4; it stays in the volume, for etcdutl snapshot restore
+  [4,5,6] -> #7 snapshot:etcd, etcd is backed up before the upgrade to 3.6.4; the snapshot stays in the volume and can be restored with etcdutl snapshot restore
   [7] -> #8 recreate:etcd-1@node-1, image quay.io/coreos/etcd:v3.5.32 → quay.io/coreos/etcd:v3.6.4
   [8] -> #9 recreate:etcd-2@node-2, image quay.io/coreos/etcd:v3.5.33 → quay.io/coreos/etcd:v3.6.4
   [9] -> #10 recreate:etcd-3@node-3, image quay.io/coreos/etcd:v3.5.32 → quay.io/coreos/etcd:v3.6.4
-  note: [etcd-version-vulnerable] etcd 3.6.4 has a denial-of-service vulnerability: anyone who can reach its ports can exhaust its memory. Set etcd.image to v3.6.14 or a later 3.6, and apply
+  note: [etcd-version-vulnerable] etcd 3.6.4 has a denial-of-service vulnerability: anyone who can reach its ports can exhaust its memory. Set etcd.image to v3.6.14 or a later 3.6 release, and apply
 ---
 manifest: { etcd: { environment: { ETCD_V2_DEPRECATION: write-only-skip-check } } }
 only: [check-etcd, snapshot]
 plan: |
-  [] -> #1 snapshot:etcd, a backup before the upgrade to etcd 3.6.4; it stays in the volume, for etcdutl snapshot restore
+  [] -> #1 snapshot:etcd, etcd is backed up before the upgrade to 3.6.4; the snapshot stays in the volume and can be restored with etcdutl snapshot restore
 ---
 applied: {}
 manifest: { etcd: { image: "quay.io/coreos/etcd:v3.5.32" } }

@@ -12,7 +12,7 @@ plan: |
   [1,2,3,4,5,6] -> #7 recreate:etcd-2@node-2, image quay.io/coreos/etcd:v3.5.33 → quay.io/coreos/etcd:v3.5.17
   [1,2,3,4,5,6] -> #8 recreate:etcd-3@node-3, image quay.io/coreos/etcd:v3.5.33 → quay.io/coreos/etcd:v3.5.17
   [7,8] -> #9 recreate:etcd-1@node-1, image quay.io/coreos/etcd:v3.5.33 → quay.io/coreos/etcd:v3.5.17
-  note: [etcd-version-vulnerable] etcd 3.5.17 has a denial-of-service vulnerability: anyone who can reach its ports can exhaust its memory. Set etcd.image to v3.5.33 or a later 3.5, and apply
+  note: [etcd-version-vulnerable] etcd 3.5.17 has a denial-of-service vulnerability: anyone who can reach its ports can exhaust its memory. Set etcd.image to v3.5.33 or a later 3.5 release, and apply
 ---
 only: ["recreate:"]
 details: |

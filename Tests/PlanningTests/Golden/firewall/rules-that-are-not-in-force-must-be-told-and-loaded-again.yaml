@@ -4,14 +4,14 @@ seen:
   firewall@node-2: { found: [nft, systemd, unit, table] }
   firewall@node-3: { found: [nft, systemd, table, intact] }
 plan: |
-  [] -> #1 firewall:node-2, node-2 has firewall rules loaded that differ from the rules that Matriarch wrote
+  [] -> #1 firewall:node-2, node-2 has active firewall rules that differ from Matriarch's rules
   [1] -> #2 firewall:node-3, node-3 would not load its firewall rules after a reboot
   [2] -> #3 firewall:node-1, node-1 has no firewall rules loaded
-  note: [host-firewall-present] node-1 has a firewall of its own (ufw). Matriarch does not change it. Do not rely on it for the cluster's ports: connections to ports that docker publishes bypass its input rules
+  note: [host-firewall-present] node-1 has its own firewall (ufw). Matriarch leaves it unchanged. It does not protect the cluster's ports, because ports published by Docker bypass its input rules
 concerns: |
   exit 1
   critical firewall node-1: node-1 has no firewall rules loaded. To do: reload the rules: matriarch apply
-  critical firewall node-2: node-2 has firewall rules loaded that differ from the rules that Matriarch wrote. To do: reload the rules: matriarch apply
+  critical firewall node-2: node-2 has active firewall rules that differ from Matriarch's rules. To do: reload the rules: matriarch apply
   warning firewall node-3: node-3 would not load its firewall rules after a reboot. To do: reload the rules: matriarch apply
 ---
 applied: { firewall: { clients: [198.51.100.0/24] } }
@@ -21,4 +21,4 @@ plan: |
 concerns: |
   exit 1
   critical firewall node-2: node-2 has no firewall rules loaded. To do: reload the rules: matriarch apply
-  warning firewall node-1: node-1 would not load its firewall rules after a reboot. To do: node-1 has no systemd, so configure it to run this command at boot: nft -f /opt/crm/firewall/rules.nft
+  warning firewall node-1: node-1 would not load its firewall rules after a reboot. To do: configure node-1, which has no systemd, to run this command at boot: nft -f /opt/crm/firewall/rules.nft

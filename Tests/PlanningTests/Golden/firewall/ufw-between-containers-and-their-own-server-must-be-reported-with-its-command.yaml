@@ -10,8 +10,8 @@ plan: |
 concerns: |
   exit 1
   critical part haproxy on node-1: haproxy on node-1 has no backend server for writes. To do: check that node-1 can reach the members' ports
-  critical firewall node-1: HAProxy on node-1 cannot reach postgres-1 on the same server, where ufw is enabled. To do: allow docker's networks in ufw. Run on node-1: ufw allow in on br-+ to any port 2379,2380,5432,8008 proto tcp
-  warning firewall node-2: HAProxy on node-2 cannot reach postgres-2 on the same server, where ufw is enabled. To do: allow docker's networks in ufw. Run on node-2: ufw allow in on br-+ to any port 2379,2380,5432,8008 proto tcp
+  critical firewall node-1: HAProxy on node-1 cannot reach postgres-1 on the same server, possibly because ufw is blocking it. To do: allow Docker's networks in ufw by running this on node-1: ufw allow in on br-+ to any port 2379,2380,5432,8008 proto tcp
+  warning firewall node-2: HAProxy on node-2 cannot reach postgres-2 on the same server, possibly because ufw is blocking it. To do: allow Docker's networks in ufw by running this on node-2: ufw allow in on br-+ to any port 2379,2380,5432,8008 proto tcp
 ---
 applied: nothing
 seen: { node-3: { isBehindUFW: true } }

@@ -3,16 +3,16 @@ seen:
     { container: { managedBy: null, environment: { NAMESPACE: prod } } }
 only: [blocked]
 plan: |
-  blocked: [namespace-mismatch] postgres-1: runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
-  blocked: [namespace-mismatch] postgres-2: runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
-  blocked: [namespace-mismatch] postgres-3: runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-1: this member runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-2: this member runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-3: this member runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
 ---
 # Spilo takes this word for none.
 seen: { postgres-2: { container: { environment: { NAMESPACE: default } } } }
 only: [blocked]
 plan: |
-  blocked: [namespace-mismatch] postgres-1: runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
-  blocked: [namespace-mismatch] postgres-3: runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-1: this member runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-3: this member runs with NAMESPACE prod; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
 ---
 manifest: { postgres: { spiloConfiguration: { namespace: /prod/ } } }
 seen: { postgres-2: { container: { environment: { NAMESPACE: prod } } } }
@@ -24,6 +24,6 @@ applied: { postgres: { spiloConfiguration: { namespace: /prod/ } } }
 manifest: { postgres: { spiloConfiguration: null } }
 only: [blocked]
 plan: |
-  blocked: [namespace-mismatch] postgres-1: runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
-  blocked: [namespace-mismatch] postgres-2: runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
-  blocked: [namespace-mismatch] postgres-3: runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. They would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-1: this member runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-2: this member runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
+  blocked: [namespace-mismatch] postgres-3: this member runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.

@@ -5,7 +5,7 @@ seen:
     { container: { managedBy: null, directory: /srv/shop } }
 only: [blocked]
 plan: |
-  blocked: [project-directory-mismatch] crm: it runs from /srv/shop on node-1, node-2, node-3; expected the manifest's project directory, /opt/crm. To do: Set project: { name: crm, directory: /srv/shop } in the manifest. With a different directory, your compose file would remain in effect alongside the new one.
+  blocked: [project-directory-mismatch] crm: the project runs from /srv/shop on node-1, node-2, node-3; expected the manifest's project directory, /opt/crm. To do: Set project: { name: crm, directory: /srv/shop } in the manifest. With a different directory, your compose file would remain in effect alongside the new one.
 ---
 # No manifest has two.
 seen: { etcd-3 postgres-3 haproxy@node-3: { container: { directory: /root } } }

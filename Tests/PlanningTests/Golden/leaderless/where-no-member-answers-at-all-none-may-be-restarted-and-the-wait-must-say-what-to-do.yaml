@@ -2,9 +2,9 @@
 # ports may be the cause, while one of them leads.
 seen: { postgres-1 postgres-2 postgres-3: timed out }
 plan: |
-  note: [member-left-alone] postgres-1: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-1: cd /opt/crm && docker compose restart postgres-1; this plan does not change the member
-  note: [member-left-alone] postgres-2: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-2: cd /opt/crm && docker compose restart postgres-2; this plan does not change the member
-  note: [member-left-alone] postgres-3: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-3: cd /opt/crm && docker compose restart postgres-3; this plan does not change the member
+  note: [member-left-alone] postgres-1: this plan skips the member because Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-1: cd /opt/crm && docker compose restart postgres-1
+  note: [member-left-alone] postgres-2: this plan skips the member because Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-2: cd /opt/crm && docker compose restart postgres-2
+  note: [member-left-alone] postgres-3: this plan skips the member because Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-3: cd /opt/crm && docker compose restart postgres-3
   alarm: postgres-1 is not responding: timed out
   alarm: postgres-2 is not responding: timed out
   alarm: postgres-3 is not responding: timed out
@@ -15,9 +15,9 @@ plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [] -> #2 write:node-2, compose.yaml (differs) → as declared
   [] -> #3 write:node-3, compose.yaml (differs) → as declared
-  note: [change-postponed] postgres-1 has to wait: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-1: cd /opt/crm && docker compose restart postgres-1. The change to its environment.TZ is postponed until the member is healthy
-  note: [change-postponed] postgres-2 has to wait: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-2: cd /opt/crm && docker compose restart postgres-2. The change to its environment.TZ is postponed until the member is healthy
-  note: [change-postponed] postgres-3 has to wait: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-3: cd /opt/crm && docker compose restart postgres-3. The change to its environment.TZ is postponed until the member is healthy
+  note: [change-postponed] postgres-1 has to wait: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-1: cd /opt/crm && docker compose restart postgres-1. Changes to environment.TZ are postponed until the member is healthy
+  note: [change-postponed] postgres-2 has to wait: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-2: cd /opt/crm && docker compose restart postgres-2. Changes to environment.TZ are postponed until the member is healthy
+  note: [change-postponed] postgres-3 has to wait: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-3: cd /opt/crm && docker compose restart postgres-3. Changes to environment.TZ are postponed until the member is healthy
   alarm: postgres-1 is not responding: timed out
   alarm: postgres-2 is not responding: timed out
   alarm: postgres-3 is not responding: timed out

@@ -12,9 +12,9 @@ plan: |
   [4] -> #7 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
   [5,6,7] -> #8 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [8] -> #9 switchover:postgres-2, writePause, postgres-1 is the leader and will be removed
-  [9] -> #10 reload:haproxy@node-1:2, members have moved
-  [9] -> #11 reload:haproxy@node-2:2, members have moved
-  [9] -> #12 reload:haproxy@node-3:2, members have moved
+  [9] -> #10 reload:haproxy@node-1:2, the members' connection details have changed
+  [9] -> #11 reload:haproxy@node-2:2, the members' connection details have changed
+  [9] -> #12 reload:haproxy@node-3:2, the members' connection details have changed
   [10,11,12] -> #13 remove:postgres-1, replicaRestart, hazard single-copy, no longer in the manifest
   [13] -> #14 remove-files:node-1, no longer in the manifest
 ---
@@ -34,9 +34,9 @@ plan: |
   [8] -> #11 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
   [9,10,11] -> #12 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [12] -> #13 switchover:postgres-2, writePause, postgres-1 is the leader and will be removed
-  [13] -> #14 reload:haproxy@node-1:2, members have moved
-  [13] -> #15 reload:haproxy@node-2:2, members have moved
-  [13] -> #16 reload:haproxy@node-3:2, members have moved
+  [13] -> #14 reload:haproxy@node-1:2, the members' connection details have changed
+  [13] -> #15 reload:haproxy@node-2:2, the members' connection details have changed
+  [13] -> #16 reload:haproxy@node-3:2, the members' connection details have changed
   [14,15,16] -> #17 remove:postgres-1, replicaRestart, hazard single-copy, no longer in the manifest
   [17] -> #18 recreate:haproxy@node-1, writePause, image haproxy:3.0 → haproxy:3.1
   [18] -> #19 recreate:haproxy@node-2, writePause, image haproxy:3.0 → haproxy:3.1
@@ -46,6 +46,6 @@ plan: |
 manifest: { haproxy: { ports: { write: 6000 } } }
 only: [blocked]
 plan: |
-  blocked: [proxy-would-lose-leader] haproxy on node-1: its ports or mounts change, so it is recreated last. Until then it could not reach postgres-2, the next leader, at its new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
-  blocked: [proxy-would-lose-leader] haproxy on node-2: its ports or mounts change, so it is recreated last. Until then it could not reach postgres-2, the next leader, at its new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
-  blocked: [proxy-would-lose-leader] haproxy on node-3: its ports or mounts change, so it is recreated last. Until then it could not reach postgres-2, the next leader, at its new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-1: this service is recreated last because its ports or mounts change, and until then it cannot reach the next leader, postgres-2, at the new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-2: this service is recreated last because its ports or mounts change, and until then it cannot reach the next leader, postgres-2, at the new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-3: this service is recreated last because its ports or mounts change, and until then it cannot reach the next leader, postgres-2, at the new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.

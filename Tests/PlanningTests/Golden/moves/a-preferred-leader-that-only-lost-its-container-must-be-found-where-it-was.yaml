@@ -6,7 +6,7 @@ plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared; haproxy/haproxy.cfg (differs) → as declared
   [] -> #2 write:node-2, compose.yaml (differs) → as declared; haproxy/haproxy.cfg (differs) → as declared
   [] -> #3 write:node-3, compose.yaml (differs) → as declared; haproxy/haproxy.cfg (differs) → as declared
-  [1,2,3] -> #4 add:postgres-1, postgres-1 does not exist; it reuses the data that an earlier postgres-1 left in its volume. If it then fails to stream, rebuild it: matriarch rebuild postgres-1
+  [1,2,3] -> #4 add:postgres-1, postgres-1 does not exist; the member reuses the data that an earlier postgres-1 left in the volume. If the member fails to stream, rebuild it: matriarch rebuild postgres-1
   [4] -> #5 checkpoint:postgres-2, a checkpoint on postgres-2 shortens the switchover
   [5] -> #6 switchover:postgres-1, writePause, postgres-1 is the preferred leader
   [6] -> #7 recreate:haproxy@node-1, writePause, ports 5000:5000 → 6000:6000

@@ -20,18 +20,18 @@ plan: |
   [4] -> #5 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-3; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432; postgres-4 is still at 10.0.0.11:5434
   [4] -> #6 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-3; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432; postgres-4 is still at 10.0.0.11:5434
   [4] -> #7 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-3; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432; postgres-4 is still at 10.0.0.11:5434
-  [5,6,7] -> #8 reload:haproxy@node-1:2, members have moved; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432
-  [5,6,7] -> #9 reload:haproxy@node-2:2, members have moved; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432
-  [5,6,7] -> #10 reload:haproxy@node-3:2, members have moved; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432
+  [5,6,7] -> #8 reload:haproxy@node-1:2, the members' connection details have changed; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432
+  [5,6,7] -> #9 reload:haproxy@node-2:2, the members' connection details have changed; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432
+  [5,6,7] -> #10 reload:haproxy@node-3:2, the members' connection details have changed; postgres-1 is still at 10.0.0.11:5432; postgres-2 is still at 10.0.0.12:5432
   [8,9,10] -> #11 remove:postgres-4, replicaRestart, no longer in the manifest
   [11] -> #12 recreate:postgres-2, replicaRestart, environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.0.0.12:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.12:8008"}} → {"postgresql":{"connect_address":"10.0.0.12:6432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.12:9008"}}; ports 5432:5432, 10.0.0.12:8008:8008 → 6432:5432, 10.0.0.12:9008:8008
-  [12] -> #13 reload:haproxy@node-1:3, members have moved; postgres-1 is still at 10.0.0.11:5432
-  [12] -> #14 reload:haproxy@node-2:3, members have moved; postgres-1 is still at 10.0.0.11:5432
-  [12] -> #15 reload:haproxy@node-3:3, members have moved; postgres-1 is still at 10.0.0.11:5432
+  [12] -> #13 reload:haproxy@node-1:3, the members' connection details have changed; postgres-1 is still at 10.0.0.11:5432
+  [12] -> #14 reload:haproxy@node-2:3, the members' connection details have changed; postgres-1 is still at 10.0.0.11:5432
+  [12] -> #15 reload:haproxy@node-3:3, the members' connection details have changed; postgres-1 is still at 10.0.0.11:5432
   [13,14,15] -> #16 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [16] -> #17 switchover:postgres-3, writePause, postgres-1 is the leader and must be recreated; the synchronous standby is promoted: postgres-3 or postgres-2
   [17] -> #18 recreate:postgres-1, replicaRestart, environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.0.0.11:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.11:8008"}} → {"postgresql":{"connect_address":"10.0.0.11:6432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.11:9008"}}; ports 5432:5432, 10.0.0.11:8008:8008 → 6432:5432, 10.0.0.11:9008:8008
-  [18] -> #19 reload:haproxy@node-1:4, members have moved
-  [18] -> #20 reload:haproxy@node-2:4, members have moved
-  [18] -> #21 reload:haproxy@node-3:4, members have moved
+  [18] -> #19 reload:haproxy@node-1:4, the members' connection details have changed
+  [18] -> #20 reload:haproxy@node-2:4, the members' connection details have changed
+  [18] -> #21 reload:haproxy@node-3:4, the members' connection details have changed
   [19,20,21] -> #22 remove-files:node-1, no longer in the manifest

@@ -5,10 +5,10 @@ plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared; env/postgres-1.env (differs) → as declared
   [] -> #2 write:node-3, haproxy/haproxy.cfg (differs) → as declared
   [1,2] -> #3 start:haproxy@node-3, its container has exited
-  [3] -> #4 reload:haproxy@node-3, members have not moved yet; postgres-1 is still at 10.0.0.11:5432
+  [3] -> #4 reload:haproxy@node-3, the members' connection details have not changed yet; postgres-1 is still at 10.0.0.11:5432
   [4] -> #5 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [5] -> #6 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [6] -> #7 recreate:postgres-1, replicaRestart, environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.0.0.11:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.11:8008"}} → {"postgresql":{"connect_address":"10.0.0.11:6432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.0.0.11:9008"}}; ports 5432:5432, 10.0.0.11:8008:8008 → 6432:5432, 10.0.0.11:9008:8008
   [7] -> #8 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-1
   [7] -> #9 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-1
-  [7] -> #10 reload:haproxy@node-3:2, members have moved
+  [7] -> #10 reload:haproxy@node-3:2, the members' connection details have changed

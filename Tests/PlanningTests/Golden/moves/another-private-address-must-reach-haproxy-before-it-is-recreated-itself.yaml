@@ -27,15 +27,15 @@ plan: |
   [7] -> #9 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-2; postgres-1 is still at 10.1.0.1:5432; postgres-3 is still at 10.1.0.3:5432
   [7] -> #10 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg changes postgres-2; postgres-1 is still at 10.1.0.1:5432; postgres-3 is still at 10.1.0.3:5432
   [8,9,10] -> #11 recreate:postgres-3, replicaRestart, environment.ETCD3_HOSTS '10.1.0.1:2379','10.1.0.2:2379','10.1.0.3:2379' → '10.2.0.1:2379','10.2.0.2:2379','10.2.0.3:2379'; environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.1.0.3:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.1.0.3:8008"}} → {"postgresql":{"connect_address":"10.2.0.3:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.2.0.3:8008"}}; ports 10.1.0.3:5432:5432, 10.1.0.3:8008:8008 → 10.2.0.3:5432:5432, 10.2.0.3:8008:8008
-  [11] -> #12 reload:haproxy@node-1:2, members have moved; postgres-1 is still at 10.1.0.1:5432
-  [11] -> #13 reload:haproxy@node-2:2, members have moved; postgres-1 is still at 10.1.0.1:5432
-  [11] -> #14 reload:haproxy@node-3:2, members have moved; postgres-1 is still at 10.1.0.1:5432
+  [11] -> #12 reload:haproxy@node-1:2, the members' connection details have changed; postgres-1 is still at 10.1.0.1:5432
+  [11] -> #13 reload:haproxy@node-2:2, the members' connection details have changed; postgres-1 is still at 10.1.0.1:5432
+  [11] -> #14 reload:haproxy@node-3:2, the members' connection details have changed; postgres-1 is still at 10.1.0.1:5432
   [12,13,14] -> #15 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [15] -> #16 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [16] -> #17 recreate:postgres-1, replicaRestart, environment.ETCD3_HOSTS '10.1.0.1:2379','10.1.0.2:2379','10.1.0.3:2379' → '10.2.0.1:2379','10.2.0.2:2379','10.2.0.3:2379'; environment.SPILO_CONFIGURATION {"postgresql":{"connect_address":"10.1.0.1:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.1.0.1:8008"}} → {"postgresql":{"connect_address":"10.2.0.1:5432","parameters":{"bg_mon.listen_address":"0.0.0.0"}},"restapi":{"authentication":"(sensitive)","connect_address":"10.2.0.1:8008"}}; ports 10.1.0.1:5432:5432, 10.1.0.1:8008:8008 → 10.2.0.1:5432:5432, 10.2.0.1:8008:8008
-  [17] -> #18 reload:haproxy@node-1:3, members have moved
-  [17] -> #19 reload:haproxy@node-2:3, members have moved
-  [17] -> #20 reload:haproxy@node-3:3, members have moved
+  [17] -> #18 reload:haproxy@node-1:3, the members' connection details have changed
+  [17] -> #19 reload:haproxy@node-2:3, the members' connection details have changed
+  [17] -> #20 reload:haproxy@node-3:3, the members' connection details have changed
   [18,19,20] -> #21 recreate:haproxy@node-1, writePause, ports 10.1.0.1:5000:5000, 10.1.0.1:5001:5001, 10.1.0.1:7000:7000 → 10.2.0.1:5000:5000, 10.2.0.1:5001:5001, 10.2.0.1:7000:7000
   [21] -> #22 recreate:haproxy@node-2, writePause, ports 10.1.0.2:5000:5000, 10.1.0.2:5001:5001, 10.1.0.2:7000:7000 → 10.2.0.2:5000:5000, 10.2.0.2:5001:5001, 10.2.0.2:7000:7000
   [22] -> #23 recreate:haproxy@node-3, writePause, ports 10.1.0.3:5000:5000, 10.1.0.3:5001:5001, 10.1.0.3:7000:7000 → 10.2.0.3:5000:5000, 10.2.0.3:5001:5001, 10.2.0.3:7000:7000

@@ -14,4 +14,4 @@ seen:
         ports: [{ host: 5000, container: 5000, transport: tcp }]
 only: [bootstrap, blocked]
 plan: |
-  blocked: [existing-cluster] shop-prod: a Patroni cluster is already running on these servers: store-db-1 on node-1; expected either the cluster that the manifest describes or no cluster. To do: To manage this cluster, set name: shop-prod, and project: { name: store, directory: /srv/store } in the manifest. To create a new, empty cluster alongside it, set project: { name: crm } and use free ports.
+  blocked: [existing-cluster] shop-prod: a Patroni cluster is already running on these servers: store-db-1 on node-1; expected the manifest to match the existing cluster. To do: To manage this cluster, set name: shop-prod, and project: { name: store, directory: /srv/store } in the manifest. To create a new, empty cluster alongside it, set project: { name: crm } and use free ports.

@@ -19,7 +19,7 @@ seen:
       - { name: store-db-1, project: store, isPatroni: true, scope: crm, ports: [] }
 only: [postgres, blocked]
 plan: |
-  blocked: [existing-cluster] crm: a Patroni cluster is already running on these servers: store-db-1 on node-1; expected either the cluster that the manifest describes or no cluster. To do: To manage this cluster, set project: { name: store, directory: /opt/crm } in the manifest. To create a new cluster alongside it, choose a different name.
+  blocked: [existing-cluster] crm: a Patroni cluster is already running on these servers: store-db-1 on node-1; expected the manifest to match the existing cluster. To do: To manage this cluster, set project: { name: store, directory: /opt/crm } in the manifest. To create a new cluster alongside it, choose a different name.
   alarm: postgres-1 has no container
   alarm: postgres-2 has no container
   alarm: postgres-3 has no container

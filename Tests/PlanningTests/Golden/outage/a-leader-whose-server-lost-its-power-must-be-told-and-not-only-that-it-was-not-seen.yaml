@@ -6,3 +6,4 @@ seen:
 only: [crm is down, wait 30 seconds]
 status: |
   crm is down: writes are failing because node-1 could not be checked, and no other member is the leader [no-leader] (and 1 more).
+  next        wait 30 seconds for Patroni to elect a leader. If there is still no leader, run: matriarch recover --dry-run

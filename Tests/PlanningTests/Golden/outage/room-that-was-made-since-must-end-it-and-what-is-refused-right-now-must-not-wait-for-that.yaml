@@ -4,7 +4,7 @@ seen:
 concerns: |
   exit 1
   critical cluster crm: writes are failing because the disk on node-1 is full. To do: switch over to postgres-2 on node-2: matriarch switchover --to postgres-2 --accept archive-gap
-  critical disk node-1: node-1 has 500 MiB of 15 GiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
+  critical disk node-1: node-1 has 500 MiB of 15 GiB free in Docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
 ---
 seen: { node-1: { freeSpace: 5000MiB } }
 concerns: |

@@ -4,8 +4,8 @@ seen:
   node-3: { freeSpace: 14GiB, diskSize: 15GiB }
 status: |
   crm is down: writes are failing because the disk on node-1 is full [leader-disk-full] (and 2 more). postgres-1 is the leader (since the cluster was created).
-    [disk-space-low] node-1 has 0 B of 15 GiB free in docker's data directory; writes will fail when the disk is full
-    [disk-space-low] node-2 has 0 B of 15 GiB free in docker's data directory; postgres-2 will stop when the disk is full
+    [disk-space-low] node-1 has 0 B of 15 GiB free in Docker's data directory; writes will fail when the disk is full
+    [disk-space-low] node-2 has 0 B of 15 GiB free in Docker's data directory; postgres-2 will stop when the disk is full
 
   member      node    role     state      lag  image
   postgres-1  node-1  leader   running    –    spilo-17:4.0-p2
@@ -23,8 +23,8 @@ status: |
 concerns: |
   exit 1
   critical cluster crm: writes are failing because the disk on node-1 is full. To do: switch over to postgres-3 on node-3: matriarch switchover --to postgres-3 --accept archive-gap
-  critical disk node-1: node-1 has 0 B of 15 GiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
-  critical disk node-2: node-2 has 0 B of 15 GiB free in docker's data directory; postgres-2 will stop when the disk is full. To do: free up disk space on node-2, or enlarge the disk
+  critical disk node-1: node-1 has 0 B of 15 GiB free in Docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
+  critical disk node-2: node-2 has 0 B of 15 GiB free in Docker's data directory; postgres-2 will stop when the disk is full. To do: free up disk space on node-2, or enlarge the disk
 ---
 only: [clients can write]
 verify: |

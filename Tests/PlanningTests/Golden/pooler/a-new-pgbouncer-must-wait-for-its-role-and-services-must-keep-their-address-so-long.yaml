@@ -6,14 +6,14 @@ seen: { node-3: no route to host }
 manifest: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 only: [pooler, shop]
 plan: |
-  note: [change-postponed] pooler has to wait: the password of its database role has not been set yet. Setting it requires a leader, all servers to be reachable, and Patroni's failsafe mode to be inactive
-  note: [change-postponed] shop has to wait: the password of its database role has not been set yet. Setting it requires a leader, all servers to be reachable, and Patroni's failsafe mode to be inactive
+  note: [change-postponed] pooler has to wait: the password of its database role has not been set yet. It can only be set when there is a leader, all servers are reachable, and Patroni is not in failsafe mode
+  note: [change-postponed] shop has to wait: the password of its database role has not been set yet. It can only be set when there is a leader, all servers are reachable, and Patroni is not in failsafe mode
 ---
 applied: { services: { shop: { image: "w:1", environment: { DB: "${database.poolerHost}" } } } }
 manifest: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 only: [pooler, shop]
 plan: |
-  [] -> #1 create:pooler@node-1, no container of pooler on node-1
-  [1] -> #2 create:pooler@node-2, no container of pooler on node-2
+  [] -> #1 create:pooler@node-1, there is no container for pooler on node-1
+  [1] -> #2 create:pooler@node-2, there is no container for pooler on node-2
   [2] -> #3 recreate:shop@node-1, environment.DB haproxy → pooler
   note: [service-briefly-unavailable] shop: unavailable for a few seconds during the restart, because no other server runs the same service

@@ -1,7 +1,7 @@
 applied: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 seen: { pooler: { container: { environment: { PGPASSWORD: former } } } }
 plan: |
-  [] -> #1 database:crm, the password of matriarch_pooler is set to the current value of its secret, for use by pooler
+  [] -> #1 database:crm, the password of the role matriarch_pooler is set to the current value of its secret, for use by pooler
   [1] -> #2 recreate:pooler@node-1, writePause, environment.PGPASSWORD (sensitive) → (sensitive)
   [2] -> #3 recreate:pooler@node-2, writePause, environment.PGPASSWORD (sensitive) → (sensitive)
 ---
@@ -9,5 +9,5 @@ plan: |
 applied: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 seen: { pooler@node-2: { refusal: password } }
 plan: |
-  [] -> #1 database:crm, the password of matriarch_pooler is set to the current value of its secret, for use by pooler
+  [] -> #1 database:crm, the password of the role matriarch_pooler is set to the current value of its secret, for use by pooler
   alarm: pooler on node-2 refuses logins: password

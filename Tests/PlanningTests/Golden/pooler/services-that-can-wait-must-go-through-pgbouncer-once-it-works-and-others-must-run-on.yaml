@@ -12,8 +12,8 @@ applied:
 manifest: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 only: [create]
 plan: |
-  [] -> #1 create:pooler@node-1, no container of pooler on node-1
-  [1] -> #2 create:pooler@node-2, no container of pooler on node-2
+  [] -> #1 create:pooler@node-1, there is no container for pooler on node-1
+  [1] -> #2 create:pooler@node-2, there is no container for pooler on node-2
   [2] -> #3 recreate:rest@node-1, environment.PGRST_DB_URI (sensitive) → (sensitive)
   [2] -> #4 recreate:shop@node-1, environment.DB haproxy:5000 → pooler:6432
   [3] -> #5 recreate:storage@node-1, environment.DATABASE_POOL_URL (not set) → (sensitive)
@@ -25,8 +25,8 @@ applied:
 manifest: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1, node-2] } }
 only: [create]
 plan: |
-  [] -> #1 create:pooler@node-1, no container of pooler on node-1
-  [1] -> #2 create:pooler@node-2, no container of pooler on node-2
+  [] -> #1 create:pooler@node-1, there is no container for pooler on node-1
+  [1] -> #2 create:pooler@node-2, there is no container for pooler on node-2
 ---
 # The way back: PgBouncer goes last.
 applied:
@@ -37,7 +37,7 @@ manifest: { pooler: null }
 only: [create, remove]
 plan: |
   [] -> #1 recreate:shop@node-1, environment.DB pooler:6432 → haproxy:5000
-  [1] -> #2 remove:pooler@node-1, outage, hazard outage, no longer in the manifest; clients that connect through it need another address
+  [1] -> #2 remove:pooler@node-1, outage, hazard outage, no longer in the manifest; clients that connect through this service must use another address
   [2] -> #3 remove-files:node-1, no longer in the manifest
-  [1] -> #4 remove:pooler@node-2, outage, hazard outage, no longer in the manifest; clients that connect through it need another address
+  [1] -> #4 remove:pooler@node-2, outage, hazard outage, no longer in the manifest; clients that connect through this service must use another address
   [4] -> #5 remove-files:node-2, no longer in the manifest

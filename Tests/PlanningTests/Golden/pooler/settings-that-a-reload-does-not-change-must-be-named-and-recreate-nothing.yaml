@@ -17,4 +17,4 @@ seen:
 only: [pooler, PgBouncer]
 plan: |
   [] -> #1 reload:pooler@node-1, hazard login-options, pooler/write.ini (differs) → as declared
-  note: [pooler-login-options] PgBouncer has so far ignored the settings in a client's options parameter. After this apply it refuses logins that send them. To have it apply the settings that docs/applications.md lists, run: matriarch restart pooler
+  note: [pooler-login-options] PgBouncer currently ignores settings in the options connection parameter. After this apply, it will reject clients that send such settings. To make it accept the settings listed in docs/applications.md, run: matriarch restart pooler

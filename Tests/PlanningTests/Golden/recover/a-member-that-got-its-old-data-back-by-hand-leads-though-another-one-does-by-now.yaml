@@ -9,6 +9,6 @@ plan: |
   [3,4] -> #5 recover:postgres-2, it continues from its own data, ignoring what other members have written since
   [5] -> #6 forget-leaders, postgres-2 becomes the leader
   [6] -> #7 start:postgres-2, the cluster continues with this member's data
-  [7] -> #8 check:postgres-2, the other members follow it only if it still has the data that it was chosen for
+  [7] -> #8 check:postgres-2, the other members follow this member only if it still has the data that you chose to keep
   [8] -> #9 start:postgres-1, it follows postgres-2
   [8] -> #10 start:postgres-3, it follows postgres-2

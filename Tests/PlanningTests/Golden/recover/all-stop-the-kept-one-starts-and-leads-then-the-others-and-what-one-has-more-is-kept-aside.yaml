@@ -8,7 +8,7 @@ plan: |
   [4] -> #5 recover:postgres-1, it continues from its own data, ignoring what other members have written since
   [5] -> #6 forget-leaders, postgres-1 becomes the leader
   [6] -> #7 start:postgres-1, the cluster continues with this member's data
-  [7] -> #8 check:postgres-1, the other members follow it only if it still has the data that it was chosen for
+  [7] -> #8 check:postgres-1, the other members follow this member only if it still has the data that you chose to keep
   [8] -> #9 start:postgres-2, it follows postgres-1
   [8] -> #10 start:postgres-3, it follows postgres-1
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
@@ -79,7 +79,7 @@ plan: |
   [3] -> #4 recover:postgres-1, it continues from its own data, ignoring what other members have written since
   [4] -> #5 forget-leaders, postgres-1 becomes the leader
   [5] -> #6 start:postgres-1, the cluster continues with this member's data
-  [6] -> #7 check:postgres-1, the other members follow it only if it still has the data that it was chosen for
+  [6] -> #7 check:postgres-1, the other members follow this member only if it still has the data that you chose to keep
   [7] -> #8 start:postgres-2, it follows postgres-1
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
   alarm: postgres-3 has no container

@@ -19,4 +19,4 @@ plan: |
 seen: { postgres-1: { isFailsafeActive: true } }
 only: [blocked, switchover]
 plan: |
-  blocked: [failsafe-active] crm: Patroni's failsafe mode is active: etcd is unreachable; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: etcd is responding. If it was recreated, restart every member, starting with the leader. On the leader's server, run: cd /opt/crm && docker compose restart postgres-1. Otherwise, check the network between the members and etcd.
+  blocked: [failsafe-active] crm: Patroni's failsafe mode is active: etcd is unreachable; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: If etcd was recreated, restart every member, starting with the leader. On the leader's server, run: cd /opt/crm && docker compose restart postgres-1. Otherwise, check the network between the members and etcd, because etcd itself is responding.

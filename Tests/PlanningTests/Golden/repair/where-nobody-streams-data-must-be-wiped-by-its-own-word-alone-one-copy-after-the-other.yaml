@@ -1,14 +1,14 @@
 seen: { postgres-2 postgres-3: { replicationState: null, container: { startedAt: 9000 } } }
 plan: |
-  note: [member-left-alone] postgres-2: it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild it; this plan does not change the member
-  note: [member-left-alone] postgres-3: it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild it; this plan does not change the member
+  note: [member-left-alone] postgres-2: this plan skips the member because it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
+  note: [member-left-alone] postgres-3: this plan skips the member because it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
   alarm: postgres-2 is running but not streaming
   alarm: postgres-3 is running but not streaming
 concerns: |
   exit 1
   critical replica postgres-2: postgres-2 is running but not streaming. To do: check the log: matriarch logs postgres-2 --errors
   critical replica postgres-3: postgres-3 is running but not streaming. To do: check the log: matriarch logs postgres-3 --errors
-  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: it is not a healthy replica; postgres-3: it is not a healthy replica). To do: repair or add a replica: matriarch plan shows how
+  critical successor postgres-1: if postgres-1 fails now, no replica can be promoted (postgres-2: it is not a healthy replica; postgres-3: it is not a healthy replica). To do: repair or add a replica. To see how, run: matriarch plan
 ---
 # The first has to stream before the second is touched.
 seen: { postgres-2 postgres-3: { state: start failed } }

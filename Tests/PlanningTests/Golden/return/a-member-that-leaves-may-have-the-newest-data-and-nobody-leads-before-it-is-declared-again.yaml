@@ -3,7 +3,7 @@ from: bases/members-have-lost-etcd
 manifest: { postgres: { replicas: 1, members: { postgres-2: null } } }
 plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared
-  blocked: [scale-down-without-leader] postgres-2: there is no leader, and the manifest declares fewer members; expected only declared members, because this member may have the newest data. To do: If it belongs to the cluster, leave it in the manifest until there is a leader. If not, move it to another compose project.
+  blocked: [scale-down-without-leader] postgres-2: this member is not in the manifest, and there is no leader; expected the member to stay in the manifest, because it may have the newest data. To do: If the member belongs to the cluster, leave it in the manifest until there is a leader. If not, move it to another compose project.
   alarm: writes are failing because no member reports being the leader
 ---
 seen: { etcd-1 etcd-2 etcd-3: lost }
@@ -12,5 +12,5 @@ plan: |
   [1] -> #2 create:etcd-1@node-1, etcd does not exist yet
   [1] -> #3 create:etcd-2@node-2, etcd does not exist yet
   [1] -> #4 create:etcd-3@node-3, etcd does not exist yet
-  blocked: [scale-down-without-leader] postgres-2: there is no leader, and the manifest declares fewer members; expected only declared members, because this member may have the newest data. To do: If it belongs to the cluster, leave it in the manifest until there is a leader. If not, move it to another compose project.
+  blocked: [scale-down-without-leader] postgres-2: this member is not in the manifest, and there is no leader; expected the member to stay in the manifest, because it may have the newest data. To do: If the member belongs to the cluster, leave it in the manifest until there is a leader. If not, move it to another compose project.
   alarm: writes are failing because no member reports being the leader

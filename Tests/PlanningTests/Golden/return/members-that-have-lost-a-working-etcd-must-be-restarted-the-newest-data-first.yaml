@@ -3,7 +3,7 @@ plan: |
   [] -> #1 restart:postgres-2, replicaRestart, there is no leader, and this member has the newest known data
   [1] -> #2 restart:postgres-1, replicaRestart, it follows postgres-2
   [1] -> #3 restart:postgres-3, replicaRestart, it follows postgres-2
-  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  note: [plan-again] run matriarch plan again once there is a leader, to see any remaining changes
   alarm: writes are failing because no member reports being the leader
 ---
 # Nobody leads whom it could find within a minute.

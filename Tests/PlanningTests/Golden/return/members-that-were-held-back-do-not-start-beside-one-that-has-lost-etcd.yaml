@@ -14,8 +14,8 @@ plan: |
   [] -> #1 restart:postgres-2, dataLoss, hazard data-loss, there is no leader, and this member has the newest known data; postgres-1 may have rows that this member lacks; postgres-3 may have rows that this member lacks
   [1] -> #2 start:postgres-1, it follows postgres-2
   [1] -> #3 start:postgres-3, it follows postgres-2
-  note: [possible-data-loss] matriarch recover --dry-run shows whether postgres-2 lacks any data that exists on postgres-1, postgres-3
-  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  note: [possible-data-loss] postgres-2 may be missing data that exists on postgres-1, postgres-3. To check, run: matriarch recover --dry-run
+  note: [plan-again] run matriarch plan again once there is a leader, to see any remaining changes
   alarm: writes are failing because no member reports being the leader
 ---
 command: recover
@@ -30,7 +30,7 @@ plan: |
   [1] -> #2 recover:postgres-2, it continues from its own data, ignoring what other members have written since
   [2] -> #3 forget-leaders, postgres-2 becomes the leader
   [3] -> #4 start:postgres-2, the cluster continues with this member's data
-  [4] -> #5 check:postgres-2, the other members follow it only if it still has the data that it was chosen for
+  [4] -> #5 check:postgres-2, the other members follow this member only if it still has the data that you chose to keep
   [5] -> #6 start:postgres-1, it follows postgres-2
   [5] -> #7 start:postgres-3, it follows postgres-2
   alarm: writes are failing because no member reports being the leader
@@ -55,8 +55,8 @@ plan: |
   [1,2,3] -> #4 restart:postgres-2, dataLoss, hazard data-loss, there is no leader, and this member has the newest known data; postgres-1 may have rows that this member lacks; postgres-3 may have rows that this member lacks
   [4] -> #5 start:postgres-1, it follows postgres-2
   [4] -> #6 start:postgres-3, it follows postgres-2
-  note: [possible-data-loss] matriarch recover --dry-run shows whether postgres-2 lacks any data that exists on postgres-1, postgres-3
-  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  note: [possible-data-loss] postgres-2 may be missing data that exists on postgres-1, postgres-3. To check, run: matriarch recover --dry-run
+  note: [plan-again] run matriarch plan again once there is a leader, to see any remaining changes
   alarm: writes are failing because no member reports being the leader
 ---
 # That shows it also where there is no etcd to found.

@@ -8,7 +8,7 @@ plan: |
   [3,4,5] -> #6 restart:postgres-2, replicaRestart, there is no leader, and this member has the newest known data
   [6] -> #7 start:postgres-1, it follows postgres-2
   [6] -> #8 start:postgres-3, it follows postgres-2
-  note: [plan-again] run plan again once there is a leader, to see any remaining changes
+  note: [plan-again] run matriarch plan again once there is a leader, to see any remaining changes
   alarm: writes are failing because no member reports being the leader
 ---
 only: ["restart:postgres-2"]

@@ -6,7 +6,7 @@ secrets: { web: another-s3cret }
 seen: { catalog: { roles: { web: { login: true, inherits: true, mark: another } } } }
 plan: |
   [] -> #1 write:node-1, env/app.env (differs) → as declared
-  [1] -> #2 give-roles, web gets the secret web as its password
+  [1] -> #2 give-roles, the password of the role web is set from the secret web
   [2] -> #3 recreate:app@node-1, environment.PASSWORD (sensitive) → (sensitive)
   note: [role-password-changes] web: once the password is set, logins with any other password fail. Existing sessions stay connected
   note: [service-briefly-unavailable] app: unavailable for a few seconds during the restart, because no other server runs the same service
@@ -14,5 +14,5 @@ plan: |
 seen: { catalog: too many clients already }
 plan: |
   [] -> #1 write:node-1, env/app.env (differs) → as declared
-  note: [change-postponed] each role and database has to wait: roles and databases could not be read from the leader (too many clients already). Apply again once the leader responds
-  note: [change-postponed] app has to wait: the password of its database role has not been set yet. Setting it requires a leader, all servers to be reachable, and Patroni's failsafe mode to be inactive
+  note: [change-postponed] roles and databases has to wait: they could not be read from the leader (too many clients already). Apply again once the leader responds
+  note: [change-postponed] app has to wait: the password of its database role has not been set yet. It can only be set when there is a leader, all servers are reachable, and Patroni is not in failsafe mode

@@ -9,4 +9,4 @@ seen:
     databases: { crm: { owner: first, extensions: [], lacking: 0 } }
 plan: |
   [] -> #1 give-roles, second does not exist; second.memberOf (none) → first
-  [1] -> #2 give-database:crm, roles with reads or writes are granted their privileges, including on future tables
+  [1] -> #2 give-database:crm, the declared read and write privileges are granted, including on future tables

@@ -4,12 +4,12 @@ seen:
     roles: { web: { login: true, inherits: true, given: [], ties: { crm: objects } } }
     databases: { crm: { owner: postgres }, old: { owner: web, given: [] } }
 plan: |
-  [] -> #1 let-go, web: no longer in the manifest, but kept with its password and privileges. To remove it, write web: drop; old: no longer in the manifest, but kept with its data. To remove it, write old: drop
+  [] -> #1 let-go, the manifest no longer lists web; each is kept with its password and privileges. To remove one, set its value to drop, as in web: drop; the manifest no longer lists old; each is kept with its data. To remove one, set its value to drop, as in old: drop
 ---
 manifest: { postgres: { roles: { web: drop } } }
 plan: |
-  [] -> #1 let-go, old: no longer in the manifest, but kept with its data. To remove it, write old: drop
-  blocked: [role-has-dependencies] role web: the role owns the database old, owns objects in crm; expected a role without objects or privileges. To do: In each of these databases, use matriarch psql to run REASSIGN OWNED BY "web" TO another role, then DROP OWNED BY "web".
+  [] -> #1 let-go, the manifest no longer lists old; each is kept with its data. To remove one, set its value to drop, as in old: drop
+  blocked: [role-has-dependencies] role web: the role owns the database old, owns objects in crm; expected a role without objects or privileges. To do: Open matriarch psql in each of these databases and run REASSIGN OWNED BY "web" TO another role, then DROP OWNED BY "web".
 ---
 manifest: { postgres: { databases: { old: drop } } }
 seen: { catalog: { roles: { web: { ties: { crm: defaults, old: objects } } } } }

@@ -4,4 +4,4 @@ only: [add, web]
 plan: |
   [] -> #1 add:postgres-2, postgres-2 does not exist
   [] -> #2 add:postgres-3, postgres-3 does not exist
-  [1] -> #3 create:web@node-1, no container of web on node-1
+  [1] -> #3 create:web@node-1, there is no container for web on node-1

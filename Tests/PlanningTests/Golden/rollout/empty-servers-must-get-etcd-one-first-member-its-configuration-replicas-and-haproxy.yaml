@@ -31,8 +31,8 @@ plan: |
   [23] -> #24 add:postgres-2, postgres-2 does not exist
   [23] -> #25 add:postgres-3, postgres-3 does not exist
   [23] -> #26 database:crm, database crm has not been prepared yet; existing objects and data are kept
-  [26] -> #27 create:haproxy@node-1, no container of haproxy on node-1
-  [26] -> #28 create:haproxy@node-2, no container of haproxy on node-2
-  [26] -> #29 create:haproxy@node-3, no container of haproxy on node-3
-  [27,28,29] -> #30 create:api@node-1, no container of api on node-1
-  [30] -> #31 create:site@node-1, no container of site on node-1
+  [26] -> #27 create:haproxy@node-1, there is no container for haproxy on node-1
+  [26] -> #28 create:haproxy@node-2, there is no container for haproxy on node-2
+  [26] -> #29 create:haproxy@node-3, there is no container for haproxy on node-3
+  [27,28,29] -> #30 create:api@node-1, there is no container for api on node-1
+  [30] -> #31 create:site@node-1, there is no container for site on node-1

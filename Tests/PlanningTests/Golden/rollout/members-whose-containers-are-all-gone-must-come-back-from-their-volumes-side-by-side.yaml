@@ -9,8 +9,8 @@ plan: |
   [1,2,3] -> #5 create:postgres-2, its container is gone, but its data still exists
   [1,2,3] -> #6 create:postgres-3, its container is gone, but its data still exists
   [4,5,6] -> #7 configure, configuration.ttl (not set) → 30
-  [7] -> #8 create:haproxy@node-1, no container of haproxy on node-1
-  [7] -> #9 create:haproxy@node-2, no container of haproxy on node-2
-  [7] -> #10 create:haproxy@node-3, no container of haproxy on node-3
+  [7] -> #8 create:haproxy@node-1, there is no container for haproxy on node-1
+  [7] -> #9 create:haproxy@node-2, there is no container for haproxy on node-2
+  [7] -> #10 create:haproxy@node-3, there is no container for haproxy on node-3
   note: [plan-again] Patroni's configuration can only be read once the members are running. If a changed setting needs a restart, run plan and apply again afterwards
   alarm: writes are failing because no member reports being the leader

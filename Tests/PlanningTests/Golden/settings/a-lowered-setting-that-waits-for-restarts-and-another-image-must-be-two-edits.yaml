@@ -9,4 +9,4 @@ plan: nothing
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 only: [blocked]
 plan: |
-  blocked: [parameter-decrease-mixed] configuration: max_connections 100 → 50, which waits for postgres-1 to restart, together with changes that recreate postgres-1, postgres-2, postgres-3; expected the decreases in a separate apply. A replica stops if the leader has a higher value, so the leader must restart first for a decrease, but last for any other change. To do: Apply in two steps: first the decreases, then the other changes.
+  blocked: [parameter-decrease-mixed] configuration: max_connections 100 → 50 (pending a restart of postgres-1) would be applied together with changes that recreate postgres-1, postgres-2, postgres-3; expected decreases to be applied separately, because the leader must restart first for a decrease but last for any other change. To do: Apply in two steps: first the decreases, then the other changes. A replica stops if its value is lower than the leader's.

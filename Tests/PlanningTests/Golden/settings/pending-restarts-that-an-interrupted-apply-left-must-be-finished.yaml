@@ -3,8 +3,8 @@ seen:
   postgres-1 postgres-3:
     { pendingRestart: true, pendingParameters: { max_connections: { old: "100", new: "200" } } }
 plan: |
-  note: [not-in-manifest] postgres-1: a pending restart for max_connections, which the manifest does not set
-  note: [not-in-manifest] postgres-3: a pending restart for max_connections, which the manifest does not set
+  note: [not-in-manifest] postgres-1: the member has a pending restart for max_connections, which the manifest does not set
+  note: [not-in-manifest] postgres-3: the member has a pending restart for max_connections, which the manifest does not set
 ---
 manifest: { postgres: { configuration: { postgresql: { parameters: { max_connections: 200 } } } } }
 seen: { configuration: { postgresql: { parameters: { max_connections: 200 } } } }

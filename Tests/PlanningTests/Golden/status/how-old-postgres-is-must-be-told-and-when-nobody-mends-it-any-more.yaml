@@ -6,7 +6,8 @@ seen:
 only: ["postgres  ", version is supported]
 status: |
   postgres    17.6, in an image built 15 months ago
-verify: nothing
+verify: |
+  holds: the PostgreSQL version is supported: 17.6, in an image built 15 months ago; newer images include more recent fixes
 ---
 # Some images tell no date, so that each build of them is the same.
 seen: { postgres-2: { container: { brought: { made: 0 } } } }
@@ -17,8 +18,10 @@ seen: { postgres-2: { serverVersion: 140023, container: { brought: { made: 17882
 only: ["postgres  ", version is supported]
 status: |
   postgres    14.23, which reached end of life in November 2026
-verify: nothing
+verify: |
+  broken: the PostgreSQL version is supported: PostgreSQL no longer receives security fixes: the cluster runs 14.23, which reached end of life in November 2026. To do: upgrade to a newer major version (see docs/changes.md)
 ---
 seen: { node-2: { clock: 1793527200 }, postgres-2: { container: { brought: { made: null } } } }
 only: [version is supported]
-verify: nothing
+verify: |
+  holds: the PostgreSQL version is supported: 14.23

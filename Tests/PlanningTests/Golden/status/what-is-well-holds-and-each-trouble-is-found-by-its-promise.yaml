@@ -39,7 +39,7 @@ seen:
   postgres-3: { replicationState: streaming, tags: { nofailover: true } }
 only: [broken, unknown]
 verify: |
-  broken: a replica is ready for failover: if postgres-1 fails now, no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3: its tags prevent its promotion). To do: repair or add a replica: matriarch plan shows how
+  broken: a replica is ready for failover: if postgres-1 fails now, no replica can be promoted (postgres-2: its tags prevent its promotion; postgres-3: its tags prevent its promotion). To do: repair or add a replica. To see how, run: matriarch plan
 ---
 seen: { postgres-2 postgres-3: { tags: { nofailover: null } }, etcd-3: exited }
 only: [broken, unknown]
@@ -55,14 +55,14 @@ verify: |
 seen: { node-1: { freeSpace: 100MiB } }
 only: [disks]
 verify: |
-  broken: disks have free space: node-1 has 100 MiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
+  broken: disks have free space: node-1 has 100 MiB free in Docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
 ---
 seen: { node-3: no route to host }
 only: [broken, unknown]
 verify: |
-  unknown: every replica is streaming: postgres-3 is not responding: no route to host. To do: to find the cause, run: matriarch logs postgres --errors
+  unknown: every replica is streaming: postgres-3 is not responding: no route to host. To do: find the cause in the logs: matriarch logs postgres --errors
   broken: etcd survives the loss of a server: 2 of 3 members healthy; losing another member may stop writes
   broken: HAProxy on node-2 routes writes to the leader: no member. To do: check the log: matriarch logs haproxy@node-2
   unknown: HAProxy on node-3 routes writes to the leader: no route to host. To do: check the log: matriarch logs haproxy@node-3
   unknown: everything matches the manifest (secrets are not compared): node-3 could not be checked
-  broken: disks have free space: node-1 has 100 MiB free in docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk
+  broken: disks have free space: node-1 has 100 MiB free in Docker's data directory; writes will fail when the disk is full. To do: free up disk space on node-1, or enlarge the disk

@@ -18,4 +18,4 @@ seen: { postgres-4: { role: syncStandby } }
 command: maintain node-1
 only: [switchover, blocked]
 plan: |
-  blocked: [synchronous-standby-on-same-server] postgres-1: it is the leader, and its synchronous standby postgres-4 is on the same server; expected a synchronous standby on another server, because Patroni only switches over to a synchronous standby. To do: Give postgres-4 the tag nosync in the manifest, apply, and try again.
+  blocked: [synchronous-standby-on-same-server] postgres-1: this member is the leader, and its synchronous standby postgres-4 is on the same server; expected a synchronous standby on another server, because Patroni only switches over to a synchronous standby. To do: Give postgres-4 the tag nosync in the manifest, apply, and try again.

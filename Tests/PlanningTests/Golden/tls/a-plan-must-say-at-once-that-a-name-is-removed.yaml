@@ -9,7 +9,7 @@ plan: |
 # An address may be a server's that is in use until the plan ends, so it leaves with the next certificate.
 manifest: { tls: { names: [db.shop.example] } }
 plan: |
-  note: [certificate-name-undeclared] the certificates are still valid for 192.0.2.9, which the manifest does not list. The next certificates that apply issues will omit these names. If clients use one of them to connect, add it to tls.names
+  note: [certificate-name-undeclared] the certificates are still valid for 192.0.2.9, which the manifest does not list. Future certificates will omit any unlisted name. If clients connect with such a name, add it to tls.names
 ---
 seen: { node-1 node-2 node-3: { clock: 5190400 } }
 plan: |

@@ -4,7 +4,7 @@ seen: { node-1 node-3: { clock: 5190400 }, node-2: { clock: 5290400 } }
 plan: |
   [] -> #1 issue-certificates:node-3, the certificate of node-3 expires at 1970-04-01T01:46:40Z
   [1] -> #2 issue-certificates:node-1, the certificate of node-1 expires at 1970-04-01T01:46:40Z
-  note: [certificate-clock-skew] the clock of node-2 differs from the other servers' clocks by 24 hours or more, so its certificate is not renewed. Correct the clock (timedatectl set-ntp true)
+  note: [certificate-clock-skew] the clock of node-2 differs from the other servers' clocks by 24 hours or more, so its certificate will not be renewed. Correct the clock (timedatectl set-ntp true)
 ---
 manifest: { tls: { names: [db.shop.example] } }
 plan: |

@@ -16,10 +16,11 @@ plan: |
   [9,10,11,12] -> #13 issue-certificates:node-2, the certificate of node-2 was signed by the previous CA
   [13] -> #14 issue-certificates:node-3, the certificate of node-3 was signed by the previous CA
   [14] -> #15 issue-certificates:node-1, the certificate of node-1 was signed by the previous CA
-  note: [ca-rotation] the manifest's CA differs from the CA that the servers use. If that is unintended, correct the secret that tls.ca uses. Otherwise, applications that verify the certificate must trust the new CA first: matriarch ca --declared prints both CA certificates
+  note: [ca-rotation] the manifest's CA differs from the CA that the servers use. If that is unintended, correct the secret that tls.ca uses. Otherwise, applications that verify the certificate must trust the new CA first. To print both CA certificates, run matriarch ca --declared
 ---
 seen: { node-3: no route to host }
-plan: nothing
+plan: |
+  blocked: [server-unreachable] tls: node-3 could not be checked; expected every server to be reachable before the CA is rotated. To do: Make the server reachable or remove it from the manifest, then try again.
 only: [CA is rotated]
 ---
 # All would have got certificates that the running etcd and HAProxy refuse.
@@ -27,5 +28,5 @@ from: bases/with-tls
 secrets: { authority: another-secret-that-is-long-enough-for-it }
 seen: { node-2: { certificates: { own: { tls/server.pem: null } } } }
 plan: |
-  blocked: [ca-rotation-blocked] node-2: this server needs a new certificate now, but the manifest's CA differs from the CA that the servers use; expected valid certificates on all servers before the CA is rotated. To do: Apply with the previous CA first. If that CA is lost, apply without node-2, and add the server again afterwards.
+  blocked: [ca-rotation-blocked] node-2: this server needs a new certificate now, but the manifest's CA differs from the CA that the servers use; expected valid certificates on all servers before the CA is rotated. To do: Apply with the previous CA first. If that CA is lost, remove node-2 from the manifest, apply, and then add the server again.
 only: [certificate]

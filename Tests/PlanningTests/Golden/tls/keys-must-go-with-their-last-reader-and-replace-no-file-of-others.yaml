@@ -10,5 +10,6 @@ only: [remove-files]
 applied: {}
 manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 seen: { node-2: { files: { tls/server.pem: mine } } }
-plan: nothing
+plan: |
+  blocked: [certificate-path-occupied] node-2: tls/server.pem exists, but was not written by Matriarch; expected no existing file, because the server's certificates are stored there. To do: Move the file out of /opt/crm, then try again.
 only: [written by Matriarch]

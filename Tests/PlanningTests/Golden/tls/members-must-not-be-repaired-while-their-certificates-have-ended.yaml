@@ -8,7 +8,7 @@ plan: |
   [1] -> #2 issue-certificates:node-2, the certificate of node-2 expired at 1970-04-01T01:46:40Z
   [2] -> #3 issue-certificates:node-3, the certificate of node-3 expired at 1970-04-01T01:46:40Z
   note: [certificate-renewal-only] the members' state cannot be checked without valid certificates. This plan only issues new certificates. After applying it, run plan again
-  alarm: the certificates on node-1, node-2, node-3 have expired, so Patroni does not respond there and writes may be failing
+  alarm: the certificates on node-1, node-2, node-3 have expired, so Patroni is not responding on those servers and writes may be failing
   alarm: postgres-1 is not responding: certificate has expired
   alarm: postgres-2 is not responding: certificate has expired
   alarm: postgres-3 is not responding: certificate has expired
@@ -17,7 +17,7 @@ plan: |
   alarm: etcd-3 could not be checked: certificate has expired
 concerns: |
   exit 1
-  critical cluster crm: the certificates on node-1, node-2, node-3 have expired, so Patroni does not respond there and writes may be failing. To do: renew the certificates: matriarch apply
+  critical cluster crm: the certificates on node-1, node-2, node-3 have expired, so Patroni is not responding on those servers and writes may be failing. To do: renew the certificates: matriarch apply
   critical replica postgres-1: postgres-1 is not responding: certificate has expired. To do: check the log: matriarch logs postgres-1 --errors
   critical replica postgres-2: postgres-2 is not responding: certificate has expired. To do: check the log: matriarch logs postgres-2 --errors
   critical replica postgres-3: postgres-3 is not responding: certificate has expired. To do: check the log: matriarch logs postgres-3 --errors

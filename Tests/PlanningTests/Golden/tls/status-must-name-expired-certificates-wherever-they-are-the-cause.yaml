@@ -4,7 +4,8 @@ seen:
   node-1 node-2 node-3: { clock: 7790000 }
   postgres-1 postgres-2 postgres-3 etcd-1 etcd-2 etcd-3 haproxy@node-1 haproxy@node-2 haproxy@node-3: certificate has expired
 status: |
-  crm is down: the certificates on node-1, node-2, node-3 have expired, so Patroni does not respond there and writes may be failing [certificate-outage] (and 12 more).
+  crm is down: the certificates on node-1, node-2, node-3 have expired, so Patroni is not responding on those servers and writes may be failing [certificate-outage] (and 12 more).
+  tls         the earliest certificate expired at 1970-04-01T01:46:40Z
   next        renew the certificates: matriarch apply
 only: [crm, next, earliest certificate, recover]
 ---

@@ -5,5 +5,5 @@ seen:
   postgres-3: timed out
 plan: |
   [] -> #1 write:node-3, compose.yaml (differs) → as declared
-  note: [change-postponed] postgres-3 has to wait: its Patroni is not responding, but it is streaming from the leader. The change to its environment.LOG_LEVEL is postponed until the member is healthy
+  note: [change-postponed] postgres-3 has to wait: it is streaming from the leader, but its Patroni is not responding. Changes to environment.LOG_LEVEL are postponed until the member is healthy
   alarm: postgres-3 is streaming, but its Patroni is not responding: timed out

@@ -3,7 +3,7 @@
 seen: { etcd-1 etcd-2 etcd-3 postgres-1 postgres-2 postgres-3 haproxy: lost }
 concerns: |
   exit 1
-  critical cluster crm: a cluster existed here, but all of its data is missing. To do: if a disk is not mounted on node-1, mount it and restart docker there. Otherwise restore from the backups: matriarch restore --to latest --in-place
+  critical cluster crm: a cluster existed here, but all of its data is missing. To do: if a disk is not mounted on node-1, mount it and restart Docker there. Otherwise restore from the backups: matriarch restore --to latest --in-place
 # What the old database had been given, the new one lacks.
 plan: |
   [] -> #1 create:etcd-1@node-1, etcd does not exist yet
@@ -15,7 +15,7 @@ plan: |
   [6] -> #7 add:postgres-2, postgres-2 does not exist
   [6] -> #8 add:postgres-3, postgres-3 does not exist
   [6] -> #9 database:crm, database crm has not been prepared yet; existing objects and data are kept
-  [9] -> #10 create:haproxy@node-1, no container of haproxy on node-1
-  [9] -> #11 create:haproxy@node-2, no container of haproxy on node-2
-  [9] -> #12 create:haproxy@node-3, no container of haproxy on node-3
+  [9] -> #10 create:haproxy@node-1, there is no container for haproxy on node-1
+  [9] -> #11 create:haproxy@node-2, there is no container for haproxy on node-2
+  [9] -> #12 create:haproxy@node-3, there is no container for haproxy on node-3
   alarm: a cluster existed here, but all of its data is missing

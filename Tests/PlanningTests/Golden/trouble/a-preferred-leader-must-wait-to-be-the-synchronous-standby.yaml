@@ -9,7 +9,7 @@ plan: |
 ---
 seen: { postgres-1: { role: replica }, postgres-3: { role: syncStandby } }
 plan: |
-  note: [preferred-leader-pending] postgres-1 is the preferred leader. The switchover is postponed until it is the synchronous standby
+  note: [preferred-leader-pending] postgres-1 is the preferred leader. The switchover is postponed until postgres-1 is the synchronous standby
 ---
 # After members were taken down, who is synchronous is Patroni's choice: without a step for both, the plan after
 # the apply was not empty where it chose the preferred one.
@@ -17,13 +17,13 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 only: [switchover, note]
 plan: |
   [] -> #1 switchover:postgres-1, writePause, postgres-2 is the leader and must be recreated; the synchronous standby is promoted: postgres-1 or postgres-3
-  [] -> #2 switchover:postgres-1:2, writePause, postgres-1 is the preferred leader; skipped if it is not the synchronous standby by then
+  [] -> #2 switchover:postgres-1:2, writePause, postgres-1 is the preferred leader; this step is skipped if postgres-1 is not the synchronous standby by then
 ---
 seen: { postgres-1: { role: syncStandby }, postgres-3: { role: replica } }
 only: [switchover, note]
 plan: |
   [] -> #1 switchover:postgres-3, writePause, postgres-2 is the leader and must be recreated; the synchronous standby is promoted: postgres-3 or postgres-1
-  [] -> #2 switchover:postgres-1, writePause, postgres-1 is the preferred leader; skipped if it is not the synchronous standby by then
+  [] -> #2 switchover:postgres-1, writePause, postgres-1 is the preferred leader; this step is skipped if postgres-1 is not the synchronous standby by then
 details: |
   switchover:postgres-3 (switch over to postgres-3 or postgres-1)
     does patroni switchover from=postgres-2 to=postgres-3

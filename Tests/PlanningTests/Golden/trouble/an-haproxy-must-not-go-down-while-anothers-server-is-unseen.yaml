@@ -16,6 +16,6 @@ plan: |
   [] -> #2 pull:node-1:haproxy:9.9, haproxy:9.9 is not on node-1
   [] -> #3 write:node-3, compose.yaml (differs) → as declared
   [] -> #4 pull:node-3:haproxy:9.9, haproxy:9.9 is not on node-3
-  blocked: [server-unreachable] haproxy on node-1: node-2 could not be checked; expected every HAProxy reachable before one of them goes down. To do: Make the server reachable or remove it from the manifest, then try again.
-  blocked: [server-unreachable] haproxy on node-3: node-2 could not be checked; expected every HAProxy reachable before one of them goes down. To do: Make the server reachable or remove it from the manifest, then try again.
+  blocked: [server-unreachable] haproxy on node-1: node-2 could not be checked; expected every HAProxy instance to be reachable before one is taken down. To do: Make the server reachable or remove it from the manifest, then try again.
+  blocked: [server-unreachable] haproxy on node-3: node-2 could not be checked; expected every HAProxy instance to be reachable before one is taken down. To do: Make the server reachable or remove it from the manifest, then try again.
   alarm: node-2 could not be checked: connection refused

@@ -5,4 +5,4 @@ plan: nothing
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }
 only: [md5]
 plan: |
-  note: [md5-passwords] newer images may not let app, standby log in, because their passwords are stored as MD5 hashes. Before you apply, set each password again to the same value: run matriarch psql, then \password app
+  note: [md5-passwords] roles with MD5 password hashes (app, standby) may be unable to log in with newer images. Before you apply, re-enter each role's current password: open matriarch psql and run \password app
