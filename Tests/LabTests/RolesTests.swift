@@ -183,7 +183,8 @@ extension LabTests {
             }
             _ = try sql("create role gone login password 'of then'")
             let moment = try sql(
-                "select pg_sleep(1.1); select date_trunc('second', now()) at time zone 'UTC'")
+                "select pg_sleep(1.1); select date_trunc('second', clock_timestamp()) at time zone 'UTC'"
+            )
             _ = try sql("select pg_sleep(1.1); drop role gone; delete from pgbench_accounts")
             try apply(web, password: "second-of-web")
             let path = try manifest().write()
