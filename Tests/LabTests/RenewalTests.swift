@@ -8,7 +8,7 @@ extension LabTests {
         @Test("a controller that may only repair keeps two-minute certificates valid")
         func controller() throws {
             let brief = try DefaultCluster.running()
-                .replacing("authority: managed", "authority: managed, lifetime: 2m")
+                .replacing("ca: managed", "ca: managed, lifetime: 2m")
             try DefaultCluster.apply(brief)
             let folder = Repository.state.appending(path: "renewal")
             try? FileManager.default.removeItem(at: folder)
