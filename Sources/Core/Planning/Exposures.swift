@@ -49,7 +49,7 @@ enum Exposures {
         let takeOver =
             "these services listen on all addresses without a password, so anyone can take"
             + " over or delete the cluster: "
-        let privately = "these services are reachable from the private network without a password: "
+        let privately = "no password is needed to reach these services from the private network: "
         let answers = "these services are readable by anyone who can reach the server: "
         let found = Dictionary(grouping: exposures) { address, exposure in
             let isOpen = exposure.ports.contains {
