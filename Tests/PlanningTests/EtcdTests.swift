@@ -120,7 +120,7 @@ import Testing
         }
         #expect(
             try full.plan().alarms.map(\.text).contains(
-                "etcd-2 has a full database and rejects writes"))
+                "etcd-2 has reached its storage quota and is rejecting writes"))
         world.observed.etcd["etcd-2"] = .unreachable("silent")
         #expect(
             try verdict(rule, world)

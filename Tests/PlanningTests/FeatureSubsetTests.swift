@@ -105,7 +105,7 @@ private struct Walk {
                 of: feature, ["this container uses TLS, but the manifest has no tls block"])
         case .roles:
             let seen =
-                "the role's from and tls restrictions would be removed while it can still log in"
+                "the role's login restrictions (from, tls) would be removed while it can still log in"
             try expectRefusal(of: feature, [seen, seen])
             try change(
                 "disable roles",

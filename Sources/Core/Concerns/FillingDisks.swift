@@ -93,7 +93,7 @@ extension Concerns {
                 + " --member \(member) -- -c \"SELECT pg_drop_replication_slot('\(slot.name)')\""
         }
         if let reader {
-            return "find out why \(reader.name), which needs that WAL, is behind: matriarch logs"
+            return "find out why \(reader.name), which uses this slot, is lagging: matriarch logs"
                 + " \(reader.name) --errors"
         }
         if slot.isRead { return "find out why the consumer of the slot \(slot.name) is behind" }

@@ -115,8 +115,9 @@ struct ReloadStage: Stage {
         for address in waysInThatLose(leader) {
             draft.block(
                 code: .proxyWouldLoseLeader, address,
-                seen: "this service is recreated last because its ports or mounts change, and until"
-                    + " then it cannot reach the next leader, \(leader), at the new address",
+                seen:
+                    "this service cannot reach the next leader, \(leader), at its new address until"
+                    + " the service is recreated, which happens last because its ports or mounts change",
                 expected: "the leader to stay reachable for clients",
                 remedy: "Apply in two steps: first without the new ports and mounts of"
                     + " \(address.service), then with them.")

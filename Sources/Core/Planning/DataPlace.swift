@@ -115,10 +115,9 @@ extension Draft {
         block(
             code: .dataNotMounted, address, seen: seen, expected: "a mount at its data directory",
             remedy: situation.handingOver(address)
-                + "Matriarch has to recreate the container with its data at \(target). Stop"
-                + " the container, move the data into a dedicated volume, and start the"
-                + " container manually with that volume as its data directory. Then try"
-                + " again.")
+                + "Stop the container, move the data into a dedicated volume, and start the"
+                + " container manually with that volume as its data directory. Then try again."
+                + " When Matriarch recreates the container, it mounts the data at \(target).")
         return false
     }
 }

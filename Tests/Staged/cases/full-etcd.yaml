@@ -3,7 +3,7 @@ right: Its database is full, so that is what is said.
 cluster.yaml: {}
 world: { applied: cluster.yaml, etcd: { alarm: NOSPACE } }
 run: matriarch status cluster.yaml
-has: [shop is degraded.*etcd-1 has a full database, "next +to see the pending changes, run: matriarch plan"]
+has: [shop is degraded.*etcd-1 has reached its storage quota, "next +to see the pending changes, run: matriarch plan"]
 exit: 1
 ---
 right: An etcd that is ill for another reason is not called full.

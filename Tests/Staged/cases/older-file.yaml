@@ -62,5 +62,5 @@ world:
                 PGPASSWORD_STANDBY: "${REPLICATION_PASSWORD}"
               volumes: ["postgres-3:/home/postgres/pgdata"]
 run: matriarch plan cluster.yaml
-has: [remove the old compose files.*/opt/shop, will not automatically start postgres-3 on c.*--restart unless-stopped]
+has: [remove any old compose files.*/opt/shop, will not automatically start postgres-3 on c.*--restart unless-stopped]
 lacks: data location has changed

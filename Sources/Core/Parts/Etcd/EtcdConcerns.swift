@@ -62,8 +62,8 @@ extension Concerns {
         guard let space = situation.etcdSpace(of: member) else { return }
         tell(
             code: .etcdDatabaseNearlyFull, .etcdSpace, .warning, of: .member(member.name.service),
-            "\(member.name) has a database of \(space.size.rounded), and will reject writes at"
-                + " its quota of \(space.quota.rounded)",
+            "\(member.name) uses \(space.size.rounded) of its \(space.quota.rounded) storage quota,"
+                + " and will reject writes when the quota is reached",
             remedy: space.canShrink ? Self.room : Self.quota)
     }
 

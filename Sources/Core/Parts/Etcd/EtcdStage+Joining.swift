@@ -69,7 +69,8 @@ extension EtcdStage {
             code: .etcdAllDataLost, member.name.rawValue,
             seen:
                 "its data directory \(folder) is empty, and so are those of all other etcd members",
-            expected: "the member's data to exist as long as its container or volume does",
+            expected:
+                "etcd data in that directory, because the member's container or volume still exists",
             remedy:
                 "If the data is on another disk, mount that disk. If the data is lost, run"
                 + " on \(member.node): cd \(project.directory) && docker compose rm -sf"
@@ -174,7 +175,7 @@ extension EtcdStage {
                     ? "its data in \(path) on \(member.node) is gone, so its container keeps failing"
                     : "it was removed from etcd, but \(path) on \(member.node) still"
                         + " contains its old data",
-                expected: "an empty data directory, which every joining member needs",
+                expected: "a clean data directory, so that the member can rejoin etcd",
                 remedy: "Remove its container and empty \(path) on \(member.node), then try again."
             )
             return after

@@ -47,8 +47,8 @@ struct EtcdUpgrade: Stage {
                 + " older \(series) release, \(reason)."
         } else if new.minor < old.minor, !running.contains(where: { $0.minor < old.minor }) {
             expected =
-                "an image of 3.\(old.minor) or later, because its data was written by that"
-                + " version; the manifest has \(new)"
+                "etcd 3.\(old.minor) or later, because an older version cannot use its data."
+                + " The manifest specifies \(new)"
             remedy =
                 "Keep the current image. To downgrade, run etcdctl downgrade enable"
                 + " 3.\(new.minor), manually switch one member to the older image, and apply."

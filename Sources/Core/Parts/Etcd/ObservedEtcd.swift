@@ -20,7 +20,7 @@ extension ObservedEtcd {
     /// What is wrong with one that is not healthy, after its name.
     var trouble: String {
         switch alarm {
-        case "NOSPACE": "has a full database and rejects writes"
+        case "NOSPACE": "has reached its storage quota and is rejecting writes"
         case let alarm?: "has raised the alarm \(alarm)"
         case nil: "is not healthy"
         }

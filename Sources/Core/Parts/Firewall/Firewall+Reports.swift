@@ -16,7 +16,7 @@ extension Firewall {
                     "\(node) would not load its firewall rules after a reboot",
                     remedy: answer.hasServiceManager
                         ? again
-                        : "configure \(node), which has no systemd, to run this command at boot: nft -f"
+                        : "\(node) has no systemd, so add this command to its boot scripts: nft -f"
                             + " \(concerns.situation.desired.project.directory)/\(Self.path)")
             }
         }

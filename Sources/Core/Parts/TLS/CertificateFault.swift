@@ -128,7 +128,8 @@ enum CertificateFault: Equatable {
         case .missing(let path): "\(node) has no certificate with a matching key in \(path)"
         case .foreign(let path): "\(path) on \(node) was not signed by the cluster's CA"
         case .ended(let end): "\(own) expired at \(Moments.text(of: end))"
-        case .notYetValid(let start): "\(own) is not valid before \(Moments.text(of: start))"
+        case .notYetValid(let start):
+            "\(own) is not valid yet (valid from \(Moments.text(of: start)))"
         case .surplus(let names): Self.removal(of: names, on: node)
         case .former: "\(own) was signed by the previous CA"
         case .lacks(let names): "\(own) is not valid for \(names.joined(separator: ", "))"

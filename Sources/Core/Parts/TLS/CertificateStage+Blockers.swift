@@ -50,7 +50,7 @@ extension CertificateStage {
             draft.block(
                 code: .certificatePathOccupied, name,
                 seen: "\(path) exists, but was not written by Matriarch",
-                expected: "no existing file, because the server's certificates are stored there",
+                expected: "this path to be free for the server's certificates",
                 remedy:
                     "Move the file out of \(situation.desired.project.directory), then try again.")
         }

@@ -49,7 +49,7 @@ extension TLS {
             fault.stopsMembers ? .critical : .warning, of: .server(name),
             fault.text(on: name),
             remedy:
-                "when the maintenance is finished, provide the secret \(keySecret) and renew"
+                "when the maintenance is finished, provide the secret named \(keySecret) and renew"
                 + " the certificate: \(Maintenance.end(on: name))")
     }
 

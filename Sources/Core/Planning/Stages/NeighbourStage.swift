@@ -118,7 +118,8 @@ struct NeighbourStage: Stage {
             code: .otherDatabases, desired.name,
             seen: "other databases are already running on these servers:"
                 + " \(places.joined(separator: ", "))",
-            expected: "the manifest to confirm that it describes a separate cluster",
+            expected:
+                "an explicit project name in the manifest, to confirm that this is a separate cluster",
             remedy: "To create a new, empty cluster alongside these databases,"
                 + " set project: { name: \(desired.project.name) }. Matriarch"
                 + " cannot adopt a PostgreSQL server that runs without Patroni: dump its data"
@@ -137,7 +138,7 @@ struct NeighbourStage: Stage {
                 expected: "no existing cluster on this server before a new cluster is created",
                 remedy: "If Patroni runs in a container of this compose project, declare that"
                     + " service under postgres.members. Matriarch cannot adopt a Patroni"
-                    + " instance that runs outside docker: in that case, use other servers.")
+                    + " instance that runs outside Docker; in that case, use other servers.")
         }
     }
 
@@ -153,7 +154,7 @@ struct NeighbourStage: Stage {
             else { continue }
             draft.advise(
                 code: .existingEtcdMember,
-                "\(member.node) already runs the etcd member \(other.service). To keep"
+                "\(member.node) already runs an etcd member named \(other.service). To keep"
                     + " that member, use its name instead of \(member.name) under etcd.members")
         }
     }

@@ -26,7 +26,7 @@ struct PruneStage: Stage {
         guard !names.isEmpty else { return }
         draft.advise(
             code: .noRestartPolicy,
-            "docker will not automatically start \(names.map(\.description).joined(separator: ", "))"
+            "Docker will not automatically start \(names.map(\.description).joined(separator: ", "))"
                 + " after a reboot. To fix this, run on each affected server: docker update"
                 + " --restart unless-stopped $(docker ps -q --filter"
                 + " label=com.docker.compose.project=\(situation.desired.project.name))")

@@ -38,7 +38,7 @@ struct RecoverStage: Stage {
                     "\(whole.map(\.name.rawValue).joined(separator: ", ")) still have"
                     + " their data and are enough for a quorum, but have not formed one",
                 expected:
-                    "data loss on a majority of the members, the only etcd failure that matriarch recover repairs",
+                    "a majority of the members to have lost their data; matriarch recover repairs etcd only in that case",
                 remedy: "Check that these members are running and can reach each other. Run"
                     + " matriarch start, then matriarch apply.")
         }
@@ -90,8 +90,9 @@ struct RecoverStage: Stage {
         }
         if let other = health.leaders.first(where: { $0 != kept && !aside.contains($0) }) {
             return draft.block(
-                code: .recoveryStateChanged, other, seen: "it has become a leader in the meantime",
-                expected: "the same leaders as when the data was compared",
+                code: .recoveryStateChanged, other,
+                seen: "it has become a leader since the members' data was compared",
+                expected: "no leader change during the recovery",
                 remedy: "Run matriarch recover again to repeat the comparison.")
         }
         let others = order.members.filter { $0 != leader }

@@ -112,7 +112,7 @@ struct PasswordStage: Stage {
                 members.map(\.rawValue).joined(separator: ", "),
                 seen: change.isMissing
                     ? "\(variable) is not set, so the password may be Spilo's publicly documented default"
-                    : "\(variable) differs from the manifest's secret \(change.user.secret(of: postgres))",
+                    : "\(variable) differs from the manifest's secret named \(change.user.secret(of: postgres))",
                 expected: "a secret that matches the cluster's current password",
                 remedy: (change.isMissing
                     ? "" : "If this is a mistake, restore the secret's old value. ") + way)

@@ -51,7 +51,7 @@ enum MajorVersion {
             if let held = held(by: spec.image), !held.contains(version) {
                 draft.block(
                     code: .majorVersionMismatch, name, seen: seen,
-                    expected: "an image that includes that version; \(spec.image) includes"
+                    expected: "an image that includes that version, but \(spec.image) only includes"
                         + " \(held.lowerBound) to \(held.upperBound)",
                     remedy:
                         "Use an image from spilo-\(version) to spilo-\(version + 4). A new image"

@@ -91,7 +91,7 @@ extension CatalogStage {
                 code: .roleRestrictionsLifted,
                 "role \(name)",
                 seen:
-                    "the role's from and tls restrictions would be removed while it can still log in",
+                    "the role's login restrictions (from, tls) would be removed while it can still log in",
                 expected: "logins to be disabled before the restrictions are removed",
                 remedy:
                     "First set \(name): { login: false } and apply. To remove the"

@@ -78,8 +78,8 @@ struct CatalogStage: Stage {
         if !renewed.isEmpty {
             draft.advise(
                 code: .rolePasswordChanges,
-                "\(renewed.abridged): once the password is set, logins with any other password"
-                    + " fail. Existing sessions stay connected")
+                "\(renewed.abridged): after this plan sets the role's password, logins with any other"
+                    + " password will fail. Existing sessions stay connected")
         }
         // A plan lists a hundred. This tells a review of all, and of no password (S8, S10).
         let all = changes.map { change in
@@ -100,7 +100,7 @@ struct CatalogStage: Stage {
                 .undeclared(
                     object: "role \(name)",
                     what:
-                        "also a member of \(others.listed), which the manifest does not list in memberOf"
+                        "the role is also a member of \(others.listed), which the manifest does not list in memberOf"
                 ))
         }
         guard !seen.inherits, role.groups.contains(where: { Catalog.database(of: $0) != nil })

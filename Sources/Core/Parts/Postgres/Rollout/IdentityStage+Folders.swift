@@ -52,8 +52,8 @@ extension IdentityStage {
             if !folders.isEmpty {
                 draft.advise(
                     code: .oldComposeFiles,
-                    "after the apply, remove the old compose files, if they are still there:"
-                        + " docker compose up would bring the old containers back. They are in"
+                    "after the apply, remove any old compose files, because docker compose up would"
+                        + " use them to bring the old containers back. Look in"
                         + " \(folders.keys.sorted().joined(separator: ", "))")
             }
             return

@@ -29,8 +29,8 @@ struct IdentityStage: Stage {
                 expected: "the etcd that the members use, declared in etcd.members",
                 remedy:
                     "If the members use an external etcd, replace etcd.image and etcd.members with"
-                    + " etcd: { endpoints: [HOST:PORT] }. They would not find their cluster"
-                    + " in a new etcd.")
+                    + " etcd: { endpoints: [HOST:PORT] }. A new etcd cluster would not contain their Patroni state."
+            )
         }
     }
 
@@ -122,7 +122,7 @@ struct IdentityStage: Stage {
         case .plain(let text) where !isOurEtcd(text.reveal(), of: name, container):
             draft.block(
                 code: .etcdNotDeclared, name, seen: "this member runs with \(key) \(text.reveal())",
-                expected: "a server of the etcd that the manifest declares",
+                expected: "the address of an etcd member that the manifest declares",
                 remedy:
                     "Declare the etcd members that the cluster uses. The PostgreSQL members"
                     + " would not find each other in a different etcd.")
@@ -224,9 +224,9 @@ struct IdentityStage: Stage {
                 + systems.sorted { $0.key < $1.key }
                 .map { "\($0.key) has system identifier \($0.value)" }.joined(separator: ", "),
             expected: "one system identifier",
-            remedy: "Run patronictl list to see which cluster each member belongs to, because they"
-                + " are not copies of the same database. Give members of another cluster their own"
-                + " compose project.")
+            remedy: "These members are not copies of the same database. Run patronictl list to see"
+                + " which cluster each one belongs to. Move any member of another cluster to a"
+                + " separate Compose project.")
     }
 
     /// Members that run where the manifest has no server: nothing here could stop or move them,

@@ -48,7 +48,8 @@ struct LeaderLosses {
             draft.advise(
                 code: .slotsLost,
                 "\(leader): physical replication slots will lose their position in the"
-                    + " switchover: \(Self.list(movedSlots)). Patroni 3.2 and later preserve it")
+                    + " switchover: \(Self.list(movedSlots)). Patroni 3.2 and later preserve slot positions"
+            )
         }
         if !activity.unloggedTables.isEmpty {
             draft.advise(

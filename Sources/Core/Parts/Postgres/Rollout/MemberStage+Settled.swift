@@ -24,7 +24,7 @@ extension MemberStage {
             expected: "exactly one leader, with Patroni neither paused nor in failsafe mode",
             remedy: health.leaders.count > 1
                 ? "Run matriarch recover to compare their data and choose which to keep."
-                    + " Otherwise Patroni will discard rows from one of them."
+                    + " If you do not choose, Patroni will discard rows from one of them."
                 : health.isPaused
                     ? "Resume Patroni (matriarch resume), then try again."
                     : wayOutOfFailsafe)
@@ -33,7 +33,7 @@ extension MemberStage {
 
     private var wayOutOfFailsafe: String {
         guard let leader = situation.health.leader else {
-            return "Wait a minute, then run matriarch plan again. The leader has stepped down."
+            return "The leader has stepped down. Wait a minute, then run matriarch plan again."
         }
         if EtcdStage(draft).isFresh,
             let replica = situation.topology.members.first(where: { $0.name != leader })

@@ -33,8 +33,8 @@ struct MemberStage: Stage {
             IdentityStage(draft).refuse()
             draft.advise(
                 code: .planAgain,
-                "PostgreSQL is not changed until etcd is back and Patroni's failsafe mode"
-                    + " has ended. Then run matriarch plan again")
+                "changes to PostgreSQL are postponed until etcd is available and Patroni has left"
+                    + " failsafe mode. Run matriarch plan again after that")
             return false
         }
         _ = isSettled()
@@ -111,7 +111,7 @@ struct MemberStage: Stage {
             let names = rest.map(\.name.rawValue).joined(separator: ", ")
             draft.blockUnseen(
                 names, as: "there is no leader, and ",
-                expected: "a leader to clone from, or every server to be reachable")
+                expected: "either a running leader to clone from or all servers reachable")
             return
         }
         let areLarge = Copies(draft).areLarge

@@ -176,7 +176,7 @@ extension RolloutStage {
         }
         draft.advise(
             code: .memberLeftAlone,
-            "\(member.name): this plan skips the member because \(reason)"
+            "\(member.name) is skipped in this plan: \(reason)"
                 + (comesBack ? ". No other member is taken down until this member is healthy" : ""))
     }
 }

@@ -23,8 +23,8 @@ struct CopyingSlots {
                 seen: "the manifest adds logical slots, but a wal_level change is not yet in effect"
                     + " on \(leader)",
                 expected:
-                    "a leader that can create the slots immediately, because all replicas restart"
-                    + " to copy them",
+                    "the new wal_level to be in effect first, because the leader must create the slots"
+                    + " before the replicas restart to copy them",
                 remedy: "Apply in two steps: first wal_level, then the slots.")
         }
         _ = draft.isEverythingSeen(["postgres.slots"], before: "Patroni restarts the replicas")
