@@ -35,7 +35,7 @@ extension YAMLProblem {
         }
         let blankless = lines.indices.suffix(2).last { lines[$0].isKeyWithoutBlank }
         if let blankless { return "line \(blankless + 1) needs a space after its colon" }
-        if found.hasPrefix("mapping values are not allowed"),
+        if found.contains("mapping values are not allowed"),
             last.prefix(max(column - 1, 0)).contains(": ")
         {
             return "a value that contains a colon followed by a space needs quotes"

@@ -123,7 +123,7 @@ struct Event {
         let place = context.map { " \($0)" + (began.line == mark.line ? "" : " at \(began)") }
         let isTab = text.hasTab(at: mark)
         return YAMLProblem(
-            mark: mark, found: found + (place ?? ""),
+            mark: mark, found: "invalid YAML: \(found)\(place ?? "")",
             hint: isTab ? "indent with spaces, not tabs" : nil)
     }
 }

@@ -49,18 +49,19 @@ struct HostileValueTests {
     @Test("what no environment can carry is refused at its place, all else is carried exactly")
     func environment() throws {
         let refused = [
-            (#""a\0b""#, "the control character U+0"), (#""a\nb""#, "a line break"),
-            (#""a\rb""#, "the control character U+D"),
-            (#""a\e[2Jb""#, "the control character U+1B"),
-            (#""a\x9bb""#, "the control character U+9B"),
-            (#""a\u202eb""#, "the control character U+202E"),
+            (#""a\0b""#, "the invisible control character U+0"), (#""a\nb""#, "a line break"),
+            (#""a\rb""#, "the invisible control character U+D"),
+            (#""a\e[2Jb""#, "the invisible control character U+1B"),
+            (#""a\x9bb""#, "the invisible control character U+9B"),
+            (#""a\u202eb""#, "the invisible control character U+202E"),
         ]
         for (text, what) in refused {
             let found = try problems("    A: \(text)\n")
             #expect(found.count == 1)
             #expect(
                 found.first?.hasSuffix(
-                    "error: postgres.environment.A has \(what); expected a single-line string")
+                    "error: postgres.environment.A contains \(what); expected printable text on one line"
+                )
                     == true,
                 "\(found)")
         }

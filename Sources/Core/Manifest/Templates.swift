@@ -65,7 +65,7 @@ struct TemplateFault: Error, Hashable {
 extension TextRule {
     /// The value of an environment variable.
     static let template = TextRule(
-        expectation: "a string that refers only to ${secret.NAME} or"
+        expectation: "a string in which every ${…} is ${secret.NAME} or"
             + " ${database.host|port|readPort|name|poolerHost|poolerPort}",
         pattern: "^([^$]|\\$(?!\\{)|\\$\\$\\{"
             + "|\\$\\{(secret\\.[A-Za-z_][A-Za-z0-9_-]*(\\.encoded)?|database\\.(host|port|readPort|name|poolerHost|poolerPort))\\})*$",

@@ -196,9 +196,10 @@ struct Validator {
             let code = String(control.value, radix: 16, uppercase: true)
             let isLine = control == "\n"
             add(
-                mark, "\(named) has \(isLine ? "a line break" : "the control character U+\(code)")",
+                mark,
+                "\(named) contains \(isLine ? "a line break" : "the invisible control character U+\(code)")",
                 expected: rule.isMultiline
-                    ? "a string without control characters" : "a single-line string")
+                    ? "printable text" : "printable text on one line")
             return
         }
         guard !rule.isMet(by: written) else { return }

@@ -56,7 +56,9 @@ extension Checks {
     private func reserved(_ name: String, in path: String) -> String? {
         if path.hasPrefix("postgres") {
             if let row = Self.spilo.first(where: { $0.names.contains(name) }) { return row.hint }
-            if name.hasPrefix("PATRONI_") { return "Spilo discards it; use postgres.configuration" }
+            if name.hasPrefix("PATRONI_") {
+                return "Spilo discards PATRONI_ variables, so use postgres.configuration instead"
+            }
             return ["CONSUL_", "ZOOKEEPER_", "EXHIBITOR_"].contains(
                 where: name.uppercased().hasPrefix)
                 ? "Spilo would use that system instead of etcd to store the cluster state" : nil
@@ -140,7 +142,9 @@ extension Checks {
                 error(
                     item.mark,
                     "postgres.volumes mounts \(mount.target.shown) over the members' data directory",
-                    hint: "each member has its own data volume at \(data)")
+                    hint:
+                        "use another path, because each member mounts its own data volume at \(data)"
+                )
             }
         }
     }
@@ -223,8 +227,9 @@ extension Checks {
             }
             if health["path"].isPresent, kind == nil, view["ports"].items.isEmpty {
                 error(
-                    health["path"].mark, "\(path).health.path needs a port",
-                    expected: "a port under \(path).ports, or health.test instead")
+                    health["path"].mark,
+                    "\(path).health.path is set, but the service declares no port to check",
+                    expected: "a port under \(path).ports, or health.test instead of health.path")
             }
             guard let first = health["test"].items.first, let word = first.text,
                 !["CMD", "CMD-SHELL", "NONE"].contains(word)

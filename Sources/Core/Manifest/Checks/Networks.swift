@@ -49,7 +49,7 @@ extension Checks {
             } else if kind == .everyones {
                 error(
                     view[key].mark,
-                    "nodes.\(name).\(key) is a public address, so etcd would be open to everyone",
+                    "nodes.\(name).\(key) is a public address, so etcd would be exposed to the internet",
                     expected: expected,
                     hint: "if your provider has no private network, create one with a VPN such as"
                         + " WireGuard")

@@ -53,7 +53,7 @@ extension Checks {
             }
             error(
                 mark,
-                "project.\(key) is \(value), but \(other.claim.cluster) uses the same value on \(other.node)",
+                "project.\(key) is \(value), but the cluster \(other.claim.cluster) uses the same value on node \(other.node)",
                 hint: "the conflicting value is declared at \(other.claim.place(from: file))")
         }
     }

@@ -26,7 +26,7 @@ extension Checks {
                 "\(path).environment.\(names) \(idle.count == 1 ? "has" : "have") no effect"
                     + " when backups is set",
                 hint:
-                    "remove \(idle.count == 1 ? "it" : "them"); the backups that Spilo created stay"
+                    "remove \(idle.count == 1 ? "it" : "them"); existing backups that Spilo created remain"
                     + " in their bucket")
         }
         let declared = root["postgres"]["configuration"]["postgresql"]["parameters"]
@@ -116,7 +116,7 @@ extension Checks {
         warn(
             image.mark, "the WAL-G version in Spilo \(tag) is too old for backups",
             hint:
-                "use 4.0-p3 or later; the oldest version that works is"
+                "use Spilo 4.0-p3 or later (recommended), or at least"
                 + " \(Oldest.spiloWithBackups.rawValue)"
         )
     }

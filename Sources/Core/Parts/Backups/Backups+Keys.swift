@@ -147,7 +147,8 @@ extension TextRule {
     }
 
     static let days = TextRule(
-        expectation: "a number of days, such as 14 days or 30d, or daily, weekly or monthly",
+        expectation:
+            "a duration in days, such as 14 days or 30d (daily, weekly and monthly also work)",
         pattern: "^(daily|weekly|monthly|0*[1-9][0-9]{0,4}(d| days?))$",
         accepts: { Duration(days: $0) != nil })
 }

@@ -69,7 +69,8 @@ extension Checks {
             let names = group.map(\.name.rawValue).joined(separator: ", ")
             warn(
                 root["etcd"]["members"][last]["node"].mark,
-                "etcd members \(names) are all on \(node) and would be lost together")
+                "etcd members \(names) share node \(node) and would all be lost if that node failed"
+            )
         }
     }
 }

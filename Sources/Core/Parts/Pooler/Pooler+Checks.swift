@@ -22,7 +22,7 @@ extension Checks {
             view["poolSize"].mark,
             "pooler.poolSize lets PgBouncer open \(size * pooler.processes) connections, but"
                 + " max_connections is \(allowed)",
-            expected: "at most \(max(most, 1))",
+            expected: "a poolSize of at most \(max(most, 1))",
             hint:
                 "after a switchover, one member may receive all of these connections and will"
                 + " refuse those over the limit"
@@ -59,7 +59,7 @@ extension Checks {
             let mark = root["postgres"]["roles"][role]["connectionLimit"].mark
             let first = Pooler.firstVersion(limiting: role)
             let found =
-                "PgBouncer can exhaust the limit of \(plural(limit, "connection")) for the role \(role)"
+                "the role \(role) is limited to \(plural(limit, "connection")), and PgBouncer can use up that limit"
             if !pooler.isKnownVersion(since: first) {
                 let version = first.map(String.init).joined(separator: ".")
                 warn(

@@ -35,7 +35,7 @@ extension Checks {
             kind.defaults[variable].flatMap { try? Template.read($0).get() }?.secretNames ?? []
         }
         let names = Set(secrets).sorted().map(\.rawValue).joined(separator: ", ")
-        let instead = names.isEmpty ? "" : ", or add secrets named \(names)"
+        let instead = names.isEmpty ? "" : ", or declare \(names) under secrets"
         warn(
             root["supabase"][kind.rawValue].keyMark,
             "\(path) does not work without \(missing.joined(separator: ", "))",

@@ -15,7 +15,8 @@ private struct Misfit {
 
     static let all = [
         Misfit(
-            .storage, "sends uploads to a bucket called stub",
+            .storage,
+            "has no bucket configured, so it sends uploads to a placeholder bucket named stub",
             hint: "set GLOBAL_S3_BUCKET to your bucket and REGION to its region"
         ) { storage, _ in
             storage.environment["STORAGE_BACKEND"] == "s3" && !storage.has("STORAGE_S3_BUCKET")

@@ -32,10 +32,10 @@ extension Checks {
             {
                 warn(
                     value.keyMark,
-                    "when TLS is enabled, Spilo skips its initial backup, so there is no backup until the"
-                        + " first scheduled one",
+                    "with TLS enabled, Spilo skips its initial backup because it polls Patroni over"
+                        + " plain HTTP. There is no backup until the first scheduled one",
                     hint:
-                        "Spilo waits for Patroni over plain HTTP. Use the backups block, or create a"
+                        "use the backups block, or create a"
                         + " backup manually")
             }
         }
@@ -82,7 +82,8 @@ extension Checks {
         let isNear = desired.service(.gateway)?.nodes.contains(where: proxy.nodes.contains) == true
         guard desired.tls == nil || !isNear else { return }
         error(
-            port.keyMark, "haproxy.ports.gateway has no gateway to route to",
+            port.keyMark,
+            "haproxy.ports.gateway is set, but HAProxy cannot route to a Supabase gateway",
             expected: "a tls block, and supabase.gateway on a node that runs HAProxy")
     }
 }

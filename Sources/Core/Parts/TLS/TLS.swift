@@ -123,7 +123,7 @@ extension TextRule {
     }()
 
     fileprivate static let lifetime = TextRule(
-        expectation: "up to 90 days, or up to 999 hours or minutes, such as 30 days, 30d or 12h",
+        expectation: "a duration such as 30 days, 30d or 12h (at most 90d, 999h or 999m)",
         pattern: "^(([1-9]|[1-8][0-9]|90)(d| days?)|[1-9][0-9]{0,2}[hm])$",
         accepts: { $0.wholeMatch(of: /([1-9]|[1-8][0-9]|90)(d| days?)|[1-9][0-9]{0,2}[hm]/) != nil }
     )

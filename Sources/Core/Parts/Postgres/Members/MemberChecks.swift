@@ -22,8 +22,8 @@ extension Checks {
             if StrictMode.setting(in: postgres.configuration) == StrictMode.ofPatroni {
                 error(
                     view["replicas"].mark,
-                    "postgres.replicas is 0, and strict mode refuses writes without a replica",
-                    expected: "a replica, or postgres.synchronous: { mode: on }")
+                    "postgres.replicas is 0, but strict synchronous mode blocks writes when there is no replica",
+                    expected: "at least one replica, or postgres.synchronous: { mode: on }")
             }
         }
         if let count = view["synchronous"]["nodeCount"].int, count > postgres.replicas {
@@ -43,7 +43,8 @@ extension Checks {
             if Rules.mayNotLead(tags) {
                 error(
                     mark,
-                    "rollout.preferredLeader is \(name.shown), whose tags prevent its promotion")
+                    "rollout.preferredLeader is \(name.shown), but that member's tags prevent it from being promoted"
+                )
             }
             return
         }
@@ -68,8 +69,8 @@ extension Checks {
             let last = group[group.count - 1].name.rawValue
             warn(
                 root["postgres"]["members"][last]["node"].mark,
-                "\(names) are pinned to \(node) while \(spare) has no member",
-                hint: "if \(node) fails, these members fail together")
+                "\(names) are pinned to node \(node), while node \(spare) has no member",
+                hint: "if node \(node) fails, these members fail together")
         }
     }
 }

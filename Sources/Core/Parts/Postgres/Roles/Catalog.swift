@@ -167,7 +167,7 @@ extension TextRule {
         accepts: { $0.isIdentifier(with: "-_.@") })
 
     fileprivate static let origin = TextRule(
-        expectation: "\(RoleRules.servers), or \(network.expectation)",
+        expectation: "the keyword \(RoleRules.servers), \(network.expectation)",
         pattern: network.pattern.map { "^\(RoleRules.servers)$|\($0)" },
         maximumLength: network.maximumLength,
         accepts: { $0 == RoleRules.servers || network.accepts($0) }, hint: network.hint)

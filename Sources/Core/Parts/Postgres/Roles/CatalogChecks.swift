@@ -47,7 +47,7 @@ extension Checks {
         for (path, view) in named where view.text.map(dropped.contains) == true {
             error(
                 view.mark, "\(path) names \(view.text ?? ""), which the manifest drops",
-                hint: "name another role")
+                hint: "use a role that is not being dropped")
         }
         if RoleRules(desired).lines(plain: ["all"]).joined().utf8.count > 1 << 16 {
             error(
@@ -88,7 +88,9 @@ extension Checks {
         guard from.contains(RoleRules.servers) else {
             let hint = "add the value \(RoleRules.servers) to the role's from list"
             if let user = desired.services(of: role).first {
-                error(mark, "\(path).from locks out the service \(user.name)", hint: hint)
+                error(
+                    mark, "\(path).from does not allow the service \(user.name) to connect",
+                    hint: hint)
             } else if desired.haproxy != nil,
                 let network = RoleRules.networkWithServer(from, in: desired)
             {

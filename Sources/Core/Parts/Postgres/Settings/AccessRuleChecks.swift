@@ -87,7 +87,7 @@ extension Checks {
             "\(names.joined(separator: ", ")) would connect without TLS, but"
                 + " \(isRequired ? "tls.clients" : "postgres.environment.\(variable)") refuses such connections",
             hint:
-                "remove this key: connections without TLS are then allowed from private networks only"
+                "remove this key to allow connections without TLS, from private networks only"
         )
     }
 }

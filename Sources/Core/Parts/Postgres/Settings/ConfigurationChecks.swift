@@ -16,7 +16,7 @@ extension Checks {
         }
         refuse(
             view["postgresql"]["pg_hba"],
-            "\(path).postgresql.pg_hba has no effect: Spilo sets it locally, and the local value wins",
+            "\(path).postgresql.pg_hba has no effect: Spilo sets it in each member's local configuration, which takes precedence",
             hint: "move it to postgres.spiloConfiguration.postgresql.pg_hba")
         if !view["standby_cluster"].isNull {
             refuse(

@@ -29,14 +29,14 @@ extension Checks {
         } else if !isDynamic, shared != nil {
             reason = ": Patroni needs the same value for all members"
         } else if isDynamic, PatroniSettings.local.contains(name) {
-            reason = ": Spilo sets it locally, and the local value wins"
+            reason = ": Spilo sets it in each member's local configuration, which takes precedence"
             isError = ["archive_command", "shared_buffers", "shared_preload_libraries"]
                 .contains(name)
         } else {
             let local = root["postgres"]["spiloConfiguration"]["postgresql"]["parameters"][name]
             guard isDynamic, shared == nil, local.isPresent, !local.isNull, local.text != value.text
             else { return }
-            reason = ": postgres.spiloConfiguration also sets it, and the local value wins"
+            reason = ": postgres.spiloConfiguration also sets it and takes precedence"
             hint = "keep only one of the two"
         }
         let text = "\(place(key)).\(name) has no effect\(reason)"
