@@ -2,8 +2,9 @@ extension ProblemCode {
     static let restoreTestDue = Self(
         "restore-test-due", "A restore test is due",
         cause: """
-            No backup of the current data has been tested by a restore, or the last restore test is older than \
-            `backups.verify` (7 days by default). This does not change the status, but `matriarch verify` fails.
+            No backup of the current data has been through a restore test, or the last restore test is older \
+            than `backups.verify` (7 days by default). This does not change the status, but `matriarch verify` \
+            fails.
             """,
         remedy: """
             Run a restore test at least that often, or let a controller run it (docs/controller.md). The test \
@@ -25,8 +26,8 @@ extension ProblemCode {
             "The encryption key is not that of the backup": set the encryption secret back to its previous value, or \
             create a new backup.
 
-            "The backup is damaged", "The store has lost": create a new backup, and find out what modifies the \
-            bucket.
+            "The backup is damaged", "The store has lost": create a new backup, and find out what is modifying \
+            the bucket.
 
             "The restored data has errors": `matriarch backup list --format json` names the table. The cluster \
             itself may have the same corruption. If the report mentions "another order of text", the cause may \
@@ -55,7 +56,7 @@ extension ProblemCode {
             """)
 
     static let restoreStateUnknown = Self(
-        "restore-state-unknown", "The leader did not report which data it has",
+        "restore-state-unknown", "The leader did not report whether the restore has already run",
         cause: """
             Before an in-place restore, Matriarch asks the leader whether the same restore has already been \
             completed, because repeating it would discard everything written since. The leader did not respond.
@@ -93,8 +94,8 @@ extension ProblemCode {
     static let restoreDiskSpace = Self(
         "restore-disk-space", "There is not enough disk space for the restore",
         cause: """
-            An in-place restore keeps the current data in `data.aside-TIME` next to the restored data. Each member \
-            therefore needs free disk space for the size of the backup, plus a quarter of that size, plus 1 GiB.
+            An in-place restore keeps the current data in `data.aside-TIME` next to the restored data. Each \
+            member therefore needs free disk space for 1.25 times the size of the backup, plus 1 GiB.
             """,
         remedy: """
             Free up disk space on the server. `matriarch restore --forget --accept data-loss` deletes the data that \

@@ -24,9 +24,9 @@ extension ProblemCode {
             """)
 
     static let backupArchivingDelayed = Self(
-        "backup-archiving-delayed", "WAL archiving to object storage is behind", kinds: [.backup],
+        "backup-archiving-delayed", "WAL archiving to object storage is lagging", kinds: [.backup],
         cause: """
-            A WAL file has been waiting to be archived for more than a minute longer than `backups.rpo`. Recent \
+            A WAL file has been waiting to be archived for longer than `backups.rpo` plus one minute. Recent \
             transactions exist only on the servers and would be lost with them. The waiting WAL also fills the \
             disks. With `backups.additionalStorage`, WAL waits until every bucket has accepted it. The status is \
             red, although the cluster keeps serving clients.
@@ -41,13 +41,13 @@ extension ProblemCode {
         "backup-storage-unavailable", "The backups in object storage could not be listed",
         kinds: [.backup],
         cause: """
-            The backup program on the leader could not list the bucket, so it is unknown which backups exist. The \
-            status is red, although the cluster keeps serving clients. A response that is merely slow does not \
-            change the status.
+            The backup program on the leader could not list the bucket, so Matriarch cannot tell which backups \
+            exist. The status is red, although the cluster keeps serving clients. A response that is merely slow \
+            does not change the status.
 
-            The message ends with the backup program's own report, in which "the store" means the object storage. \
-            The full errors of WAL archiving are in `/home/postgres/pgdata/pgroot/backup-push.log` in the leader's \
-            container.
+            The message ends with the backup program's own report, in which "the store" means the object \
+            storage. The full WAL archiving errors are in `/home/postgres/pgdata/pgroot/backup-push.log` in the \
+            leader's container.
             """,
         remedy: """
             Fix the cause that the backup program reports. Changing the bucket or its credentials restarts nothing, \
@@ -79,9 +79,9 @@ extension ProblemCode {
     static let backupMissing = Self(
         "backup-missing", "There is no recent backup", kinds: [.backup],
         cause: """
-            The current data has no backup, the last backup failed, or the latest backup is more than three hours \
-            older than `backups.schedule` allows. For that purpose a schedule counts as at least daily. The status \
-            is red, although the cluster keeps serving clients.
+            The current data has no backup, the last backup failed, or the latest backup is more than three \
+            hours overdue according to `backups.schedule`. For that purpose a schedule counts as at least daily. \
+            The status is red, although the cluster keeps serving clients.
             """,
         remedy: """
             Fix the cause that the backup program reports, if any; `matriarch explain backup-storage-unavailable` \
@@ -97,9 +97,9 @@ extension ProblemCode {
             failed before archiving it. Existing backups can be restored only up to the time in the message.
             """,
         remedy: """
-            Create a new backup with `matriarch apply` or `matriarch backup create`. Point-in-time recovery works \
-            again from the end of that backup. If there was no failover, find out what deletes objects from the \
-            bucket.
+            Create a new backup with `matriarch apply` or `matriarch backup create`. Point-in-time recovery \
+            works again from the end of that backup. If there was no failover, find out what is deleting objects \
+            from the bucket.
             """)
 
     static let backupStalled = Self(
@@ -131,9 +131,10 @@ extension ProblemCode {
             so the bucket keeps growing. This does not change the status.
             """,
         remedy: """
-            Allow the S3 credentials to delete objects, and check that the bucket's Object Lock period is not longer \
-            than `backups.retention`. If the credentials must not delete, let a lifecycle rule of the bucket expire \
-            old objects, and set `backups.retention` to a longer period than that rule.
+            Allow the S3 credentials to delete objects, and check that the bucket's Object Lock period is not \
+            longer than `backups.retention`. If the credentials must not have delete permission, expire old \
+            objects with a bucket lifecycle rule, and set `backups.retention` to a longer period than the rule \
+            uses.
             """)
 
     static let backupUnencrypted = Self(
@@ -151,9 +152,9 @@ extension ProblemCode {
     static let backupSecretTooShort = Self(
         "backup-secret-too-short", "The backup encryption secret is too short",
         cause: """
-            The secret of `backups.encryption` is shorter than 20 bytes, so anyone who can read the bucket could \
-            guess it by brute force. A new short secret blocks the plan. A short secret that the servers already use \
-            causes only a note, because the existing backups need it.
+            The secret in `backups.encryption` is shorter than 20 bytes, so anyone who can read the bucket could \
+            guess it by brute force. A new short secret blocks the plan. A short secret that the servers already \
+            use causes only a note, because the existing backups need it.
             """,
         remedy: """
             Generate a secret with `openssl rand -base64 32`. If you replace a secret that is in use, create a \
@@ -162,7 +163,7 @@ extension ProblemCode {
             """)
 
     static let backupCAFileInvalid = Self(
-        "backup-ca-file-invalid", "The CA file of the backup storage contains no certificate",
+        "backup-ca-file-invalid", "The object storage's CA file contains no certificate",
         cause: """
             The file that `s3.caFile` names contains no PEM certificate. Only the certificates in that file are sent \
             to the servers.
@@ -175,8 +176,8 @@ extension ProblemCode {
     static let checkBackupArchiving = Self(
         "check-backup-archiving", "WAL is archived within the recovery point objective",
         cause: """
-            This check fails if WAL archiving is disabled or overridden, or if a WAL file has been waiting for more \
-            than a minute longer than `backups.rpo`. The result is unknown if the leader could not be queried.
+            This check fails if WAL archiving is disabled or overridden, or if a WAL file has been waiting for \
+            longer than `backups.rpo` plus one minute. The result is unknown if the leader could not be queried.
             """,
         remedy: """
             Check access to the bucket with `matriarch backup list`. See the codes `backup-archiving-disabled` and \

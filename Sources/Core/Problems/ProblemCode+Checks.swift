@@ -136,7 +136,7 @@ extension ProblemCode {
             """)
 
     static let checkClocks = Self(
-        "check-clocks", "The servers' clocks agree",
+        "check-clocks", "The servers' clocks are in sync",
         cause: """
             The check compares the servers' clocks and reports a difference of 30 seconds or more. Such a difference \
             is only a warning and does not fail the check.
@@ -148,12 +148,12 @@ extension ProblemCode {
     static let checkLeaderStable = Self(
         "check-leader-stable", "The leader is stable",
         cause: """
-            The check counts the leader changes in the last three hours, including planned switchovers. It reports 6 \
-            or more, and fails at 24. Each leader change ends all sessions.
+            The check counts the leader changes in the last three hours, including planned switchovers. It \
+            reports 6 or more changes, and fails at 24 or more. Each leader change ends all sessions.
             """,
         remedy: """
-            Read what happened with `matriarch logs postgres etcd --grep leader --since 3h`. The usual causes are a \
-            slow disk under etcd, an unreliable network, and too few CPUs.
+            Find out what happened with `matriarch logs postgres etcd --grep leader --since 3h`. The usual \
+            causes are slow disk I/O for etcd, an unreliable network, and too few CPUs.
             """)
 
     static let checkDataVolumes = Self(
@@ -163,12 +163,12 @@ extension ProblemCode {
             removing that container would delete the data.
             """,
         remedy: """
-            Move the data into a volume at `/home/postgres/pgdata`, one member at a time and the leader last. Until \
-            then, do not run `docker compose up` or `docker compose down` on that server.
+            Move the data into a volume at `/home/postgres/pgdata`, one member at a time, ending with the \
+            leader. Until then, do not run `docker compose up` or `docker compose down` on that server.
             """)
 
     static let checkDataCorruption = Self(
-        "check-data-corruption", "No data is corrupted",
+        "check-data-corruption", "No data corruption has been reported",
         cause: """
             The check fails if PostgreSQL has reported reading corrupted data. The server's disk or memory may be \
             faulty. The check does not scan the data itself.
@@ -179,7 +179,7 @@ extension ProblemCode {
             """)
 
     static let checkCrashes = Self(
-        "check-crashes", "No process was killed",
+        "check-crashes", "No process has crashed or been killed",
         cause: """
             The check reports containers that ran out of memory and PostgreSQL processes that crashed or were \
             killed. It fails for ten minutes after a PostgreSQL crash, and while a container that ran out of memory \
@@ -193,8 +193,8 @@ extension ProblemCode {
     static let checkConnections = Self(
         "check-connections", "Connections are available",
         cause: """
-            The check reports a member that uses 90% or more of its connections. It fails when all connections are \
-            in use and clients are refused.
+            The check reports a member on which 90% or more of the connections are in use. It fails when all \
+            connections are in use and clients are refused.
             """,
         remedy: """
             Terminate sessions that are not needed. If the application needs that many, raise `max_connections` or \
@@ -208,8 +208,8 @@ extension ProblemCode {
             PostgreSQL refuses writes.
             """,
         remedy: """
-            End whatever holds back `VACUUM`: a long-running transaction, a prepared transaction or a replication \
-            slot. Then run the `VACUUM` command that `matriarch status` shows.
+            Clear whatever is holding back `VACUUM`: a long-running transaction, a prepared transaction or a \
+            replication slot. Then run the `VACUUM` command that `matriarch status` shows.
             """)
 
     static let checkLongTransactions = Self(
@@ -230,7 +230,7 @@ extension ProblemCode {
             will fill the disk within four hours.
             """,
         remedy: """
-            Start the slot's consumer, or drop the slot if nothing needs it. Never drop the slot of a member.
+            Start the slot's consumer, or drop the slot if nothing needs it. Never drop a member's slot.
             """)
 
     static let checkPostgresSupported = Self(

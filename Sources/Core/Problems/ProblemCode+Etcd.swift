@@ -12,9 +12,10 @@ extension ProblemCode {
     static let etcdMemberUnhealthy = Self(
         "etcd-member-unhealthy", "An etcd member is down or unhealthy", kinds: [.etcd],
         cause: """
-            An etcd member has no container, is not running, does not answer, or reports that it is unhealthy. \
-            PostgreSQL keeps running as long as a majority of etcd's members (a quorum) is healthy. The problem is \
-            a warning while etcd can tolerate another failure, and critical when one more failure may stop writes.
+            An etcd member has no container, is not running, does not respond, or reports that it is unhealthy. \
+            PostgreSQL keeps running as long as a majority of etcd's members (a quorum) is healthy. The problem \
+            is a warning while etcd can tolerate another failure, and critical when one more failure may stop \
+            writes.
             """,
         remedy: """
             Read the member's log, fix the cause, and apply. The apply starts or recreates the container. A member \
@@ -42,7 +43,7 @@ extension ProblemCode {
     static let externalEtcdUnhealthy = Self(
         "external-etcd-unhealthy", "A member of an external etcd is unhealthy", kinds: [.etcd],
         cause: """
-            An endpoint in `etcd.endpoints` does not answer, or reports that it is unhealthy. The problem is \
+            An endpoint in `etcd.endpoints` does not respond, or reports that it is unhealthy. The problem is \
             critical when one more failure may stop writes.
             """,
         remedy: """
@@ -58,8 +59,8 @@ extension ProblemCode {
             so the database keeps growing unless its history is compacted.
             """,
         remedy: """
-            Run `matriarch apply`. It compacts the history and defragments one member at a time, etcd's leader \
-            last. With fewer than three members, this requires `--accept outage`.
+            Run `matriarch apply`. It compacts the history and defragments one member at a time, ending with \
+            etcd's leader. With fewer than three members, this requires `--accept outage`.
 
             If the space is in use and cannot be reclaimed, raise `ETCD_QUOTA_BACKEND_BYTES` in \
             `etcd.environment`, and apply. For the manual procedure, see `etcd-database-full`.
@@ -77,9 +78,9 @@ extension ProblemCode {
             `etcd.environment`, and apply.
 
             To do this manually, work in the project directory. Compact once, using the revision that the first \
-            command prints. Then defragment each member on its own server and under its own name, etcd's leader \
-            last. Continue with the next member only when `etcdctl endpoint health` answers. Disarm the alarm \
-            once, at the end.
+            command prints. Then defragment each member on its own server and under its own name, ending with \
+            etcd's leader. Continue with the next member only when `etcdctl endpoint health` succeeds. Disarm \
+            the alarm once, at the end.
 
                 docker compose exec etcd-1 etcdctl endpoint status -w fields
                 docker compose exec etcd-1 etcdctl --command-timeout=10m compact --physical REVISION
@@ -100,10 +101,10 @@ extension ProblemCode {
             """)
 
     static let etcdJoinDeferred = Self(
-        "etcd-join-deferred", "An etcd member cannot join until etcd answers",
+        "etcd-join-deferred", "An etcd member cannot join until the etcd cluster responds",
         cause: """
-            The member has no data, so it has to join the existing etcd cluster, but that cluster does not answer. \
-            Matriarch does not start the member now, because it could form a second, separate cluster.
+            The member has no data, so it has to join the existing etcd cluster, but that cluster does not \
+            respond. Matriarch does not start the member now, because it could form a second, separate cluster.
             """,
         remedy: """
             Bring the other etcd members back, and apply again. If most of them have lost their data, run \
@@ -160,7 +161,7 @@ extension ProblemCode {
             """)
 
     static let etcdPeerAddressInUse = Self(
-        "etcd-peer-address-in-use", "A new etcd member has the peer address of another member",
+        "etcd-peer-address-in-use", "A new etcd member's peer address is already in use",
         cause: """
             A new member would use the peer address of a member that etcd still lists. This usually happens when a \
             member is renamed in the manifest. The old member is removed only after the new one has joined, so the \
@@ -174,11 +175,12 @@ extension ProblemCode {
         "etcd-peer-address-changed", "An etcd member's peer address would change",
         cause: """
             The manifest changes the address or the peer port of an etcd member. Members find each other through \
-            the URLs in etcd's member list, so the others could not reach this member after it is recreated.
+            the URLs in etcd's member list, so the others would be unable to reach this member once it is \
+            recreated.
             """,
         remedy: """
-            While the old address still answers, run the `etcdctl member update` command from the message for \
-            each affected member. Then apply again.
+            While the old address is still reachable, run the `etcdctl member update` command from the message \
+            for each affected member. Then apply again.
             """)
 
     static let etcdCannotBecomeExternal = Self(
@@ -190,7 +192,7 @@ extension ProblemCode {
         remedy: "Declare the members under `etcd.members` again, and remove `etcd.endpoints`.")
 
     static let etcdVersionChangeUnsupported = Self(
-        "etcd-version-change-unsupported", "etcd cannot change directly to the declared version",
+        "etcd-version-change-unsupported", "etcd cannot move directly to the declared version",
         cause: """
             etcd is upgraded one minor version at a time. Every member must run 3.5.32 or later before an upgrade \
             to 3.6, and 3.6.11 or later before an upgrade to 3.7. An image of an older minor version cannot be \

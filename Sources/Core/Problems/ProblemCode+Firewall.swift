@@ -52,21 +52,22 @@ extension ProblemCode {
     static let hostFirewallPresent = Self(
         "host-firewall-present", "The server has another firewall",
         cause: """
-            ufw, firewalld or `nftables.service` is enabled on the server. Matriarch does not change that firewall. \
-            It does not protect the cluster's ports, because connections to ports that docker publishes bypass its \
-            input rules.
+            ufw, firewalld or `nftables.service` is enabled on the server. Matriarch does not change that \
+            firewall. The cluster's ports are not protected by it, because connections to ports that docker \
+            publishes bypass its input rules.
             """,
         remedy: """
             No action is needed. Use the manifest's `firewall` block for the cluster's ports (docs/network.md).
             """)
 
     static let ufwBlocksContainers = Self(
-        "ufw-blocks-containers", "ufw blocks containers from members on the same server",
+        "ufw-blocks-containers",
+        "ufw prevents containers from connecting to members on the same server",
         kinds: [.firewall],
         cause: """
-            By default, ufw blocks a container from the ports that its own server publishes, with or without a \
-            `firewall` block. In a cluster of several servers, HAProxy then cannot reach a PostgreSQL member on the \
-            same server, and Patroni cannot reach the etcd member there.
+            By default, ufw prevents a container from connecting to the ports that its own server publishes, \
+            with or without a `firewall` block. In a cluster of several servers, HAProxy then cannot reach a \
+            PostgreSQL member on the same server, and Patroni cannot reach the etcd member there.
 
             A plan shows a note before it creates containers on such a server. Once an HAProxy is affected, the \
             status is yellow, or red if the unreachable member is the leader.
@@ -80,8 +81,8 @@ extension ProblemCode {
     static let checkFirewallLoaded = Self(
         "check-firewall-loaded", "The firewall rules are loaded",
         cause: """
-            This check fails if a server's rules are missing or were modified, or if ufw blocks an HAProxy from the \
-            leader. The result is unknown if the rules could not be confirmed on every server.
+            This check fails if a server's rules are missing or were modified, or if ufw prevents an HAProxy \
+            from reaching the leader. The result is unknown if the rules could not be confirmed on every server.
             """,
         remedy: """
             Run `matriarch apply`. See the codes `firewall-not-loaded` and `ufw-blocks-containers`.
@@ -90,9 +91,9 @@ extension ProblemCode {
     static let checkFirewallPorts = Self(
         "check-firewall-ports", "The ports are closed to unlisted addresses",
         cause: """
-            This check connects to each server's ports from another server with `curl`. It uses a source port from \
-            900 to 999, which the rules treat as an unlisted address. Every connection must time out. A connection \
-            that is accepted or refused has passed the firewall.
+            This check connects to each server's ports from another server with `curl`. It uses a source port \
+            from 900 to 999, which the rules treat as an unlisted address. Every connection must time out. A \
+            connection that is accepted or refused was not blocked by the firewall.
             """,
         remedy: """
             Run `matriarch plan`, and apply any changes to the firewall. If there are none, check whether the \

@@ -7,9 +7,8 @@ extension ProblemCode {
             local WAL, or started less than a minute ago. This is a warning.
             """,
         remedy: """
-            Leave the member alone; `matriarch status` shows its progress. If you are sure that it \
-            is hanging, run `docker compose restart MEMBER` in the project directory on its \
-            server.
+            Leave the member alone; `matriarch status` shows its progress. If you are sure that it is stuck, run \
+            `docker compose restart MEMBER` in the project directory on its server.
             """)
 
     static let memberDown = Self(
@@ -87,10 +86,10 @@ extension ProblemCode {
         "no-failover-candidate", "No replica can be promoted if the leader fails",
         kinds: [.successor],
         cause: """
-            No replica is eligible for failover, or the replicas' servers could not be checked. \
-            The message gives the reason for each replica: it is unhealthy, it is not the \
-            synchronous standby, or it lacks more WAL than `maximum_lag_on_failover`. This is a \
-            warning while a replica is starting or its state is unknown, and critical otherwise.
+            No replica is eligible for failover, or the replicas' servers could not be checked. The message \
+            gives the reason for each replica: it is unhealthy, it is not the synchronous standby, or it lags by \
+            more than `maximum_lag_on_failover`. This is a warning while a replica is starting or its state is \
+            unknown, and critical otherwise.
             """,
         remedy: """
             Repair a replica, let it catch up, or raise `postgres.replicas`. `matriarch plan` \
@@ -100,9 +99,9 @@ extension ProblemCode {
     static let frequentLeaderChanges = Self(
         "frequent-leader-changes", "The leader changes frequently", kinds: [.lead],
         cause: """
-            The leader has changed at least 6 times in the last 3 hours (critical from 24), \
-            including planned switchovers. Each change terminates all sessions. The most common \
-            cause is a slow disk under etcd; others are network problems and too few CPUs.
+            The leader has changed at least 6 times in the last 3 hours (24 or more is critical), including \
+            planned switchovers. Each change terminates all sessions. The most common cause is slow disk I/O for \
+            etcd; others are network problems and too few CPUs.
             """,
         remedy: """
             Check the logs around the changes:
@@ -127,9 +126,8 @@ extension ProblemCode {
             `status` reports this as critical.
             """,
         remedy: """
-            Move the data into a volume mounted at `/home/postgres/pgdata`, one member at a time \
-            and the leader last. Until then, do not run `docker compose up` or `down` on that \
-            server.
+            Move the data into a volume mounted at `/home/postgres/pgdata`, one member at a time, ending with \
+            the leader. Until then, do not run `docker compose up` or `down` on that server.
             """)
 
     static let scaleDownPending = Self(
@@ -145,10 +143,10 @@ extension ProblemCode {
     static let memberUndeclared = Self(
         "member-undeclared", "A member is not in the manifest", kinds: [.undeclared],
         cause: """
-            The cluster has a member that the manifest does not declare. An intended scale-down, \
-            in which the plan removes a member that Matriarch created, is `scale-down-pending`. This \
-            concern means that the member was created in another way, that no other server knows \
-            it, or that the current plan does not remove it.
+            The cluster has a member that the manifest does not declare. An intended scale-down, in which the \
+            plan removes a member that Matriarch created, is `scale-down-pending`. This code means that the \
+            member was created in another way, that no other server knows about it, or that the current plan \
+            does not remove it.
 
             `status` reports this as a warning.
             """,

@@ -18,7 +18,7 @@ extension ProblemCode {
             """)
 
     static let dataCorruption = Self(
-        "data-corruption", "A member read corrupt data", kinds: [.damage],
+        "data-corruption", "A member has detected data corruption", kinds: [.damage],
         cause: """
             PostgreSQL read a data page that failed its checksum. The server's disk or memory may \
             be faulty. Replicas receive WAL rather than data pages, so the other members' data is \
@@ -41,8 +41,8 @@ extension ProblemCode {
             when they run out.
             """,
         remedy: """
-            End whatever holds back `VACUUM`: long transactions, prepared transactions and \
-            inactive replication slots. Then freeze the database that the message names:
+            Clear whatever is holding back `VACUUM`: long transactions, prepared transactions and inactive \
+            replication slots. Then freeze the database that the message names:
 
                 matriarch psql cluster.yaml --database NAME -- -c 'VACUUM (FREEZE, VERBOSE)'
             """)
@@ -61,7 +61,7 @@ extension ProblemCode {
             """)
 
     static let preparedTransaction = Self(
-        "prepared-transaction", "A prepared transaction has not been finished", kinds: [.prepared],
+        "prepared-transaction", "A prepared transaction has been left open", kinds: [.prepared],
         cause: """
             A prepared transaction holds its locks until it is committed or rolled back. This is a \
             warning after ten minutes, and critical once other sessions have waited a minute for \
@@ -75,9 +75,9 @@ extension ProblemCode {
     static let slotRetainingWal = Self(
         "slot-retaining-wal", "A replication slot is retaining WAL", kinds: [.slot],
         cause: """
-            A replication slot is inactive, or its consumer is not keeping up, so PostgreSQL \
-            retains WAL for it. This is a warning from 1 GiB of WAL. For an inactive slot, it is \
-            critical when the disk will be full within four hours.
+            A replication slot is inactive, or its consumer is not keeping up, so PostgreSQL retains WAL for it. \
+            This is a warning once the slot retains 1 GiB of WAL. For an inactive slot, it is critical when the \
+            disk will be full within four hours.
             """,
         remedy: """
             Start the slot's consumer, or find out why it is behind. Drop a slot only after \
@@ -88,7 +88,7 @@ extension ProblemCode {
             """)
 
     static let walArchivingFailing = Self(
-        "wal-archiving-failing", "Spilo's WAL archiving is failing or behind", kinds: [.archive],
+        "wal-archiving-failing", "Spilo's WAL archiving is failing or lagging", kinds: [.archive],
         cause: """
             This applies to an archive that is configured through Spilo's variables rather than \
             `backups`. It is a warning when WAL has waited 15 minutes, and critical when the \
@@ -106,7 +106,7 @@ extension ProblemCode {
             """)
 
     static let walArchivingInactive = Self(
-        "wal-archiving-inactive", "Spilo is not archiving WAL although it is configured to",
+        "wal-archiving-inactive", "Spilo's WAL archiving is configured but inactive",
         kinds: [.archive],
         cause: """
             The manifest sets a variable for Spilo's WAL archive, but the leader has no effective \
@@ -143,7 +143,8 @@ extension ProblemCode {
             """)
 
     static let statisticsUnavailable = Self(
-        "statistics-unavailable", "The leader did not report its activity", kinds: [.unasked],
+        "statistics-unavailable", "The leader's activity statistics could not be read",
+        kinds: [.unasked],
         cause: """
             Matriarch could not query the leader's connections, transactions and replication \
             slots, so problems with them go unreported. The message gives the reason. The query \

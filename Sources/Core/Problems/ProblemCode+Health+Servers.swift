@@ -59,16 +59,16 @@ extension ProblemCode {
             `status` reports this as a warning.
             """,
         remedy: """
-            Apply the rest of the takeover (docs/takeover.md).
+            Complete the remaining takeover steps (docs/takeover.md).
             """)
 
     static let outOfMemory = Self(
-        "out-of-memory", "A process was killed for lack of memory", kinds: [.crash],
+        "out-of-memory", "A process was killed because memory ran out", kinds: [.crash],
         cause: """
-            The kernel killed a process in the container because memory ran out. When this happens \
-            to a member, PostgreSQL terminates all sessions. This is critical for ten minutes \
-            after sessions were terminated, or while the container is not running. It then remains \
-            a warning until the container has run for a week without another kill.
+            The kernel killed a process in the container because memory ran out. When this happens to a member, \
+            PostgreSQL terminates all sessions. This is critical for ten minutes after sessions were terminated, \
+            or while the container is not running. It then remains a warning until the container has run for a \
+            week without another process being killed.
             """,
         remedy: """
             Raise `resources.memory`, or lower `shared_buffers` and `work_mem`. If the container \
@@ -91,10 +91,10 @@ extension ProblemCode {
     static let diskSpaceLow = Self(
         "disk-space-low", "A server is running out of disk space", kinds: [.disk],
         cause: """
-            This is a warning below 10% free space, with the threshold kept between 5 and 100 GiB. \
-            It is critical below 3%, with the threshold kept between 1 and 20 GiB. On very small \
-            disks, the thresholds are at most 25% and 10%. When the disk is full, a leader rejects \
-            writes, and replicas and etcd members stop.
+            This is a warning below 10% free space, with the threshold limited to between 5 and 100 GiB. It is \
+            critical below 3%, with the threshold limited to between 1 and 20 GiB. On very small disks, the \
+            thresholds are at most 25% and 10%. When the disk is full, a leader rejects writes, and replicas and \
+            etcd members stop.
             """,
         remedy: """
             Never delete PostgreSQL's files, especially those in `pg_wal`. If `matriarch status` \
@@ -113,9 +113,8 @@ extension ProblemCode {
     static let diskFillingWithWal = Self(
         "disk-filling-with-wal", "Unarchived WAL is filling the disk", kinds: [.disk],
         cause: """
-            WAL archiving is failing, so PostgreSQL retains all new WAL. This is a warning when \
-            the disk will be full within three days at the current rate, and critical within four \
-            hours.
+            WAL archiving is failing, so PostgreSQL retains all new WAL. This is a warning when the disk will be \
+            full within three days at the current rate, and critical when it will be full within four hours.
             """,
         remedy: """
             Fix WAL archiving, or free up disk space as described under `disk-space-low`. Never \
@@ -123,7 +122,7 @@ extension ProblemCode {
             """)
 
     static let clockSkew = Self(
-        "clock-skew", "The servers' clocks differ", kinds: [.clock],
+        "clock-skew", "The servers' clocks are out of sync", kinds: [.clock],
         cause: """
             The clocks of two servers differ by at least 30 seconds.
 

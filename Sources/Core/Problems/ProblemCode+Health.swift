@@ -35,7 +35,7 @@ extension ProblemCode {
             """)
 
     static let splitBrain = Self(
-        "split-brain", "More than one member is the leader", kinds: [.cluster],
+        "split-brain", "More than one member claims to be the leader", kinds: [.cluster],
         cause: """
             Several members report being the leader. Each may have accepted writes that the others \
             lack. Matriarch changes nothing in PostgreSQL until only one leader remains.
@@ -77,8 +77,8 @@ extension ProblemCode {
         "replicas-too-far-behind", "Every replica is too far behind to be promoted",
         kinds: [.cluster],
         cause: """
-            The leader is gone, and every replica lacks more of its WAL than \
-            `maximum_lag_on_failover` allows. Patroni therefore promotes none of them.
+            The leader is gone, and every replica is further behind than `maximum_lag_on_failover` allows. \
+            Patroni therefore promotes none of them.
             """,
         remedy: """
             Bring the old leader back if its data still exists. Otherwise `matriarch recover` \
@@ -110,9 +110,8 @@ extension ProblemCode {
             left (1 million before PostgreSQL 14).
             """,
         remedy: """
-            End whatever holds back `VACUUM`: long transactions, prepared transactions and \
-            inactive replication slots. Then run the `VACUUM` command that `matriarch status` \
-            prints.
+            Clear whatever is holding back `VACUUM`: long transactions, prepared transactions and inactive \
+            replication slots. Then run the `VACUUM` command that `matriarch status` prints.
             """)
 
     static let readOnlyDefault = Self(

@@ -12,7 +12,7 @@ extension ProblemCode {
             """)
 
     static let extensionsOutdated = Self(
-        "extensions-outdated", "A database uses older extension versions than the image provides",
+        "extensions-outdated", "A database's extensions are older than those in the image",
         cause: """
             A new image brings newer extension versions, but each database keeps its installed versions until they \
             are updated.

@@ -1,7 +1,8 @@
 /// Problems that block `start` and `recover`.
 extension ProblemCode {
     static let startNeedsLeader = Self(
-        "start-needs-leader", "One server's members cannot be started without a leader",
+        "start-needs-leader",
+        "A single server's members cannot be started while there is no leader",
         cause: """
             The cluster has no leader. A member that starts on its own could become the leader with older data \
             than the other members have.
@@ -11,7 +12,7 @@ extension ProblemCode {
             """)
 
     static let unsafeStartOrder = Self(
-        "unsafe-start-order", "The members must be started in order of their data",
+        "unsafe-start-order", "The member with the most recent data must be started first",
         cause: """
             There is no leader, and the running members have lost their connection to etcd. The member that \
             becomes the leader keeps its data, and the others discard any rows that it lacks. The member with the \
@@ -55,7 +56,8 @@ extension ProblemCode {
             """)
 
     static let etcdRecoveryNotNeeded = Self(
-        "etcd-recovery-not-needed", "Enough etcd members have their data to form a quorum",
+        "etcd-recovery-not-needed",
+        "etcd does not need recovery because most members still have their data",
         cause: """
             `recover` restarts etcd from a single member only if most members have lost their data. Here enough \
             members still have their data, so the quorum is missing for another reason.

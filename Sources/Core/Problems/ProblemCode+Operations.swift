@@ -33,8 +33,8 @@ extension ProblemCode {
     static let undeclaredMemberRunning = Self(
         "undeclared-member-running", "A running member is not in the manifest",
         cause: """
-            More members exist than the manifest declares. `stop`, `maintain` and `recover` act only on declared \
-            members, so this member would keep running and could become the leader.
+            The cluster has more members than the manifest declares. `stop`, `maintain` and `recover` act only \
+            on declared members, so this member would keep running and could become the leader.
             """,
         remedy: """
             To remove the member, run `matriarch apply` first. To keep it, add it to the manifest or raise \
@@ -50,7 +50,7 @@ extension ProblemCode {
             to a synchronous standby.
             """,
         remedy: """
-            Choose another member with `--to`, or wait until this member is eligible. The message names the \
+            Choose another member with `--to`, or wait until this member is eligible. The message gives the \
             reason.
             """)
 
@@ -66,10 +66,10 @@ extension ProblemCode {
             """)
 
     static let switchoverWaiting = Self(
-        "switchover-waiting", "A switchover has to wait for the replica",
+        "switchover-waiting", "A switchover is waiting for the replica to be ready",
         cause: """
-            The replica that the plan promotes is streaming, but is not ready yet, usually because it lags by more \
-            than `rollout.maxLag`. Apply waits for it before it switches over.
+            The replica that the plan promotes is streaming, but is not ready yet, usually because it lags by \
+            more than `rollout.maxLag`. The apply waits for the replica before switching over.
             """,
         remedy: """
             Let the replica catch up. If the lag keeps growing, check the load on its server and the network.
@@ -79,7 +79,7 @@ extension ProblemCode {
         "replica-disk-full", "A replica with a full disk blocks the switchover",
         cause: """
             A switchover is complete when the replicas stream from the new leader. This replica is not streaming \
-            and its disk is almost full, so the switchover would wait for it in vain.
+            and its disk is almost full, so the switchover would wait for it without ever completing.
             """,
         remedy: """
             Free up disk space on the replica's server, then run the command again. Never delete PostgreSQL's \
@@ -126,10 +126,10 @@ extension ProblemCode {
             """)
 
     static let rebuildNeedsPatroni = Self(
-        "rebuild-needs-patroni", "Patroni does not respond on the member to rebuild",
+        "rebuild-needs-patroni", "A member cannot be rebuilt because its Patroni is not responding",
         cause: """
-            `rebuild` asks the member's own Patroni to reinitialize the data, which is not possible while Patroni \
-            does not respond.
+            `rebuild` asks the member's own Patroni to reinitialize the data, which is not possible while \
+            Patroni is not responding.
             """,
         remedy: """
             Restart the member's container with `matriarch restart`, then run `rebuild` again.
@@ -146,7 +146,7 @@ extension ProblemCode {
             """)
 
     static let maintenanceBreaksQuorum = Self(
-        "maintenance-breaks-quorum", "Stopping this server would cost etcd its quorum",
+        "maintenance-breaks-quorum", "etcd would lose its quorum if this server were stopped",
         cause: """
             Without the etcd members on this server, no majority of etcd's members would remain. Patroni needs \
             that quorum to keep a leader.

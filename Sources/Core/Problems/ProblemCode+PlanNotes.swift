@@ -7,7 +7,7 @@ extension ProblemCode {
         ])
 
     static let containerAdopted = Self(
-        "container-adopted", "A container that Matriarch did not create matches the manifest",
+        "container-adopted", "An existing container matches the manifest and is kept as it is",
         cause: """
             The container was created manually or by another tool. Its configuration matches the manifest, so \
             Matriarch has no reason to recreate it, and it keeps running.
@@ -18,7 +18,7 @@ extension ProblemCode {
             """)
 
     static let notInManifest = Self(
-        "not-in-manifest", "Something exists that the manifest does not declare",
+        "not-in-manifest", "An object or setting is not declared in the manifest",
         cause: """
             Matriarch found something that the manifest does not declare, and leaves it unchanged: a container that \
             Matriarch did not create, a Patroni setting, a permanent replication slot, a role membership \
@@ -36,7 +36,7 @@ extension ProblemCode {
             """)
 
     static let changePostponed = Self(
-        "change-postponed", "A change has to wait until the cluster is ready for it",
+        "change-postponed", "A change is postponed until the cluster is ready",
         cause: """
             The manifest changes this object, but the change cannot be made safely yet. The note gives the reason. \
             Typically a member is being cloned, is starting or is recovering, there is no leader, or a server could \
@@ -62,7 +62,7 @@ extension ProblemCode {
             """)
 
     static let changeHadNoEffect = Self(
-        "change-had-no-effect", "A change was applied, but the difference remains",
+        "change-had-no-effect", "A change was applied but did not take effect",
         cause: """
             Some servers cannot do what the manifest asks for. For example, docker discards a memory limit that the \
             kernel does not support. `apply` recreates the container once and then exits with 1. Later plans only \

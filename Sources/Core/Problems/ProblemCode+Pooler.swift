@@ -57,7 +57,7 @@ extension ProblemCode {
             """)
 
     static let poolerLoginOptions = Self(
-        "pooler-login-options", "PgBouncer stops ignoring the options parameter",
+        "pooler-login-options", "PgBouncer will no longer ignore the options startup parameter",
         cause: """
             An earlier version of Matriarch configured PgBouncer to ignore the settings that a client sends at \
             login, as in `options='-c statement_timeout=5s'`. After this apply, PgBouncer either applies such a \
@@ -75,7 +75,7 @@ extension ProblemCode {
             """)
 
     static let poolerRestartNeeded = Self(
-        "pooler-restart-needed", "PgBouncer keeps a removed connection limit until it restarts",
+        "pooler-restart-needed", "PgBouncer must be restarted to remove a connection limit",
         cause: """
             A role no longer has a `connectionLimit` in the manifest. The apply reloads PgBouncer's configuration, \
             but a reload does not remove the limit that PgBouncer already has for that role.

@@ -11,9 +11,9 @@ extension ProblemCode {
     static let passwordMismatch = Self(
         "password-mismatch", "A secret differs from the cluster's current password",
         cause: """
-            The secret for the superuser or the replication user differs from the password that the members run \
-            with. Either the secret has the wrong value, or you are rotating the password. If a member has no such \
-            variable at all, its password may be Spilo's publicly documented default.
+            The secret for the superuser or the replication user differs from the password that the members \
+            currently use. Either the secret has the wrong value, or you are rotating the password. If a member \
+            has no such variable at all, its password may be Spilo's publicly documented default.
             """,
         remedy: """
             If the difference is a mistake, restore the secret's old value. If that value is lost, read it from a \
@@ -29,9 +29,9 @@ extension ProblemCode {
     static let passwordMismatchNoLeader = Self(
         "password-mismatch-no-leader", "Passwords cannot be changed without a leader",
         cause: """
-            The secret for the superuser or the replication user differs from the password in the database. Only a \
-            leader can change that password, and there is no leader. Members that started with the new value could \
-            not log in.
+            The secret for the superuser or the replication user differs from the password in the database. Only \
+            a leader can change that password, and there is no leader. Members started with the new value would \
+            be unable to log in.
             """,
         remedy: """
             Set the secrets back to the current passwords, and apply. Change the passwords once the cluster has a \
@@ -61,7 +61,7 @@ extension ProblemCode {
             """)
 
     static let passwordHtmlEscaped = Self(
-        "password-html-escaped", "Spilo stored a password HTML-escaped",
+        "password-html-escaped", "Spilo stored a password in HTML-escaped form",
         cause: """
             The password of the superuser or the replication user contains one of the characters `&`, `<`, `>`, `"` \
             and `'`, and Spilo HTML-escaped it when it created the database. The cluster works, because all members \
@@ -85,7 +85,7 @@ extension ProblemCode {
             """)
 
     static let roleUnknown = Self(
-        "role-unknown", "An owner or memberOf names a role that does not exist",
+        "role-unknown", "A role named in owner or memberOf does not exist",
         cause: """
             A database's `owner` or a role's `memberOf` refers to a role that neither exists in PostgreSQL nor is \
             declared in the manifest.
@@ -102,7 +102,8 @@ extension ProblemCode {
         remedy: "Run `ALTER ROLE name INHERIT` with `matriarch psql`.")
 
     static let roleHasDependencies = Self(
-        "role-has-dependencies", "A role cannot be dropped while it has objects or privileges",
+        "role-has-dependencies",
+        "A role cannot be dropped while it owns objects or holds privileges",
         cause: """
             The manifest drops a role that owns a database, owns objects, or holds privileges. PostgreSQL refuses to \
             drop such a role, and Matriarch never deletes a role's objects to make that possible.
@@ -128,7 +129,7 @@ extension ProblemCode {
             """)
 
     static let nothingToDrop = Self(
-        "nothing-to-drop", "A role or database that is marked drop does not exist",
+        "nothing-to-drop", "A role or database to be dropped does not exist",
         cause:
             "An earlier apply has already dropped the role or database, or its name is misspelled.",
         remedy: "Remove the entry from the manifest, or correct the name.")

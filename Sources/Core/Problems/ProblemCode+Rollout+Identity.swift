@@ -20,7 +20,7 @@ extension ProblemCode {
             Recreated members would not find their cluster.
             """,
         remedy: """
-            Set the members' current `namespace` in `postgres.spiloConfiguration`.
+            Set `namespace` in `postgres.spiloConfiguration` to the value that the members currently use.
             """)
 
     static let etcdNotDeclared = Self(
@@ -58,7 +58,7 @@ extension ProblemCode {
             """)
 
     static let unsupportedUsers = Self(
-        "unsupported-users", "The members use different superuser or replication user names",
+        "unsupported-users", "The members use an unsupported superuser or replication user name",
         cause: """
             Matriarch requires the superuser `postgres` and a single replication user for all \
             replicas. These names cannot be changed one member at a time, because Spilo writes \
@@ -71,7 +71,7 @@ extension ProblemCode {
             """)
 
     static let systemIdentifierMismatch = Self(
-        "system-identifier-mismatch", "The members belong to different database systems",
+        "system-identifier-mismatch", "The members have different system identifiers",
         cause: """
             The members report different system identifiers, so they are not copies of the same \
             database.
@@ -84,9 +84,8 @@ extension ProblemCode {
     static let memberOnUndeclaredServer = Self(
         "member-on-undeclared-server", "A member runs on a server that is not in the manifest",
         cause: """
-            Patroni knows a member whose container is not on any server in the manifest. Matriarch \
-            could not stop or move that member, and HAProxy would stop routing to it, even if it \
-            is the leader.
+            Patroni lists a member whose container is not on any server in the manifest. Matriarch would be \
+            unable to stop or move that member, and HAProxy would stop routing to it, even if it is the leader.
             """,
         remedy: """
             Add its server back to `nodes`. Pin the members to the other servers or lower \
@@ -115,7 +114,7 @@ extension ProblemCode {
             """)
 
     static let dataLocationChanged = Self(
-        "data-location-changed", "The members use different data than compose.yaml specifies",
+        "data-location-changed", "The members' data is not where compose.yaml specifies",
         cause: """
             Someone ran docker compose with a different file, possibly an old one, so every member \
             now uses a different volume or directory. Applying would hide the data that was \
@@ -129,7 +128,7 @@ extension ProblemCode {
             """)
 
     static let unknownVolumes = Self(
-        "unknown-volumes", "The project has volumes that the manifest does not explain",
+        "unknown-volumes", "The project has unused volumes that may hold a cluster's data",
         cause: """
             The plan would create a new cluster, but the compose project has volumes that no \
             container uses. They may hold an existing cluster's data under other names.

@@ -26,7 +26,7 @@ extension ProblemCode {
             """)
 
     static let slotsLost = Self(
-        "slots-lost", "The plan loses replication slots or their positions",
+        "slots-lost", "Replication slots or their positions will be lost",
         cause: """
             Patroni carries only declared replication slots over to a new leader. It also drops \
             undeclared, inactive slots on the leader after PostgreSQL restarts and after it \
@@ -61,11 +61,11 @@ extension ProblemCode {
             """)
 
     static let activityUnknown = Self(
-        "activity-unknown", "The plan does not know the members' current activity",
+        "activity-unknown", "The plan was made without the members' activity statistics",
         cause: """
-            The plan was made from a saved observation that does not include PostgreSQL's \
-            activity. It cannot report the sessions, replication slots and unlogged tables that it \
-            affects, or failing WAL archiving.
+            The plan was made from a saved observation that does not include PostgreSQL's activity. The plan \
+            therefore cannot report which sessions, replication slots and unlogged tables it affects, or whether \
+            WAL archiving is failing.
             """,
         remedy: """
             Run `matriarch plan` against the live servers before you apply.
@@ -90,17 +90,15 @@ extension ProblemCode {
             is not streaming, or another member being the synchronous standby.
             """,
         remedy: """
-            Resolve the reason in the note, if there is one. A later apply then performs the \
-            switchover.
+            Fix the problem that the note describes, if any. A later apply then performs the switchover.
             """)
 
     static let memberLeftAlone = Self(
-        "member-left-alone", "An unhealthy member is not changed by this plan",
+        "member-left-alone", "The plan leaves an unhealthy member unchanged",
         cause: """
-            The member is being cloned, is starting or is recovering, or a restart would not fix \
-            it: for example, it has no leader to stream from, its container is paused, or no \
-            Patroni responds. Interrupting a clone or a recovery would only start it again. The \
-            note gives the reason.
+            The member is being cloned, is starting or is recovering, or a restart would not fix it: for \
+            example, it has no leader to stream from, its container is paused, or no Patroni responds. \
+            Interrupting a clone or a recovery would only make it start over. The note gives the reason.
             """,
         remedy: """
             Follow the advice in the note, if there is any. Otherwise wait, and apply again when \
@@ -110,7 +108,7 @@ extension ProblemCode {
             """)
 
     static let changeBreaksMember = Self(
-        "change-breaks-member", "A member fails after a change",
+        "change-breaks-member", "A member is failing after a change",
         cause: """
             A member that already has a new image or setting fails to start or to stream, while \
             members without the change are healthy. The change is the likely cause, so Matriarch \
@@ -124,14 +122,14 @@ extension ProblemCode {
             """)
 
     static let cannotCloneLeader = Self(
-        "cannot-clone-leader", "A replica cannot clone the leader",
+        "cannot-clone-leader", "A replica cannot be cloned from the leader",
         cause: """
-            Before it deletes a replica's data, Matriarch tests that the replica can open the two \
-            replication connections that a clone needs. The test failed or could not be run, or \
-            the clone would wait for failing WAL archiving. The replica keeps its data.
+            Before it deletes a replica's data, Matriarch tests that the replica can open the two replication \
+            connections that a clone needs. The test failed or could not be run, or the clone would have to wait \
+            for WAL archiving, which is failing. The replica keeps its data.
             """,
         remedy: """
-            Fix the reason in the message, such as the network, the replication password or \
+            Fix the cause given in the message, such as the network, the replication password or \
             `max_wal_senders`. Then try again.
             """)
 
@@ -194,8 +192,8 @@ extension ProblemCode {
     static let scaleDownWithoutLeader = Self(
         "scale-down-without-leader", "A member cannot be removed while there is no leader",
         cause: """
-            The manifest declares fewer members than exist, and the cluster has no leader. The \
-            member that would be removed may have the newest data.
+            The manifest declares fewer members than the cluster has, and the cluster has no leader. The member \
+            that would be removed may have the newest data.
             """,
         remedy: """
             Keep the member in the manifest until there is a leader. If it does not belong to this \
@@ -228,7 +226,7 @@ extension ProblemCode {
             """)
 
     static let dataWithoutEtcd = Self(
-        "data-without-etcd", "The members' data exists, but etcd's does not",
+        "data-without-etcd", "The members' data exists, but etcd has no record of the cluster",
         cause: """
             The members' containers are gone and their volumes remain, but etcd has no record of \
             the cluster, or a server could not be checked. Matriarch cannot tell which member has \

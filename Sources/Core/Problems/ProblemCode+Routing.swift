@@ -8,11 +8,12 @@ extension ProblemCode {
         ])
 
     static let proxyWouldLoseLeader = Self(
-        "proxy-would-lose-leader", "HAProxy could not reach the next leader during the apply",
+        "proxy-would-lose-leader",
+        "HAProxy would be unable to reach the new leader during the apply",
         cause: """
             The plan switches over to a member that is new or has a new address, and it also changes HAProxy's \
-            ports or mounts. HAProxy then has to be recreated, which happens last. Between the switchover and that \
-            step, clients could not reach the leader.
+            ports or mounts. HAProxy then has to be recreated, which happens last. Between the switchover and \
+            that step, clients would be unable to reach the leader.
             """,
         remedy: """
             Apply the two changes separately: first without HAProxy's new ports and mounts, and then with them.
@@ -25,24 +26,24 @@ extension ProblemCode {
             connect to this port will be refused.
             """,
         remedy: """
-            Move the clients to a port that the manifest declares, or keep the port in the manifest. Apply at a \
-            time with little traffic.
+            Move the clients to a port that the manifest declares, or keep the port in the manifest. Apply \
+            during a quiet period.
             """)
 
     static let serviceBrieflyUnavailable = Self(
-        "service-briefly-unavailable", "A service is unavailable while it restarts",
+        "service-briefly-unavailable", "A service will be unavailable while it restarts",
         cause: """
-            The plan restarts or recreates a service that runs on only one server, so the service does not answer \
-            for a few seconds. PostgreSQL is not affected.
+            The plan restarts or recreates a service that runs on only one server, so the service does not \
+            respond for a few seconds. PostgreSQL is not affected.
             """,
         remedy: "Apply at a time with little traffic, or run the service on more than one server.")
 
     static let checkHaproxyRouting = Self(
         "check-haproxy-routing", "HAProxy routes writes to the leader",
         cause: """
-            `matriarch verify` reads the statistics of each HAProxy. The check fails unless the leader is the only \
-            server that is up in the `pg_write` backend. HAProxy finds the leader by polling each member's Patroni \
-            port. The result is unknown if HAProxy does not answer.
+            `matriarch verify` reads the statistics of each HAProxy. The check fails unless the leader is the \
+            only server that is up in the `pg_write` backend. HAProxy finds the leader by polling each member's \
+            Patroni port. The result is unknown if HAProxy does not respond.
             """,
         remedy: """
             Read HAProxy's log, and check that its server can reach the members' PostgreSQL and Patroni ports.
@@ -51,7 +52,7 @@ extension ProblemCode {
             """)
 
     static let checkPrivatePorts = Self(
-        "check-private-ports", "Private ports are closed at public addresses",
+        "check-private-ports", "Private ports are closed on public addresses",
         cause: """
             `matriarch verify` connects from another server of the cluster to each server's public address, on the \
             ports that should be reachable only in the private network. The check fails if one of these ports \
@@ -69,7 +70,7 @@ extension ProblemCode {
             server, the script failed or did not finish within 60 seconds.
             """,
         remedy: """
-            The message names the reason. Check that you can log in with `ssh`, and run the command again.
+            The message gives the reason. Check that you can log in with `ssh`, and run the command again.
             """)
 
     static let osUnsupported = Self(
@@ -101,7 +102,7 @@ extension ProblemCode {
             """)
 
     static let dockerSwarmMember = Self(
-        "docker-swarm-member", "live-restore cannot be enabled on a swarm member",
+        "docker-swarm-member", "live-restore cannot be enabled on a server in a docker swarm",
         cause: """
             The server is a member of a docker swarm, where dockerd does not start with `live-restore`. \
             `matriarch prepare` skips that step, so restarting docker on this server also restarts PostgreSQL.

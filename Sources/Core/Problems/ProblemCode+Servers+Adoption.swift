@@ -3,9 +3,9 @@ extension ProblemCode {
     static let existingCluster = Self(
         "existing-cluster", "A Patroni cluster already exists on these servers",
         cause: """
-            Another compose project on these servers, or a container outside compose, belongs to a Patroni cluster \
-            that the manifest may be meant to describe. It may be running or stopped. Applying the manifest would \
-            create a second, empty cluster alongside it.
+            Another compose project on these servers, or a container outside compose, belongs to a Patroni \
+            cluster that may be the one you intend to manage. It may be running or stopped. Applying the \
+            manifest would create a second, empty cluster alongside it.
             """,
         remedy: """
             To manage the existing cluster, set the `name` and `project` that the message shows, or generate a \
@@ -53,7 +53,7 @@ extension ProblemCode {
             """)
 
     static let existingEtcdMember = Self(
-        "existing-etcd-member", "A server already runs an etcd member with another name",
+        "existing-etcd-member", "A server already runs an etcd member under a different name",
         cause: """
             The manifest declares an etcd member that does not exist yet, on a server that already runs an etcd \
             member that Matriarch did not create.
@@ -63,7 +63,7 @@ extension ProblemCode {
             """)
 
     static let serviceNameMismatch = Self(
-        "service-name-mismatch", "A member's compose service name is not the one in the manifest",
+        "service-name-mismatch", "A member's compose service name does not match the manifest",
         cause: """
             The container's compose service has a different name than the manifest specifies. This is typical when \
             the same compose file is used on every server, so that all members share a service name. Matriarch \

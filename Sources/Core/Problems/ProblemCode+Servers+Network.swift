@@ -1,8 +1,7 @@
 /// Problems with docker networks and published ports.
 extension ProblemCode {
     static let projectNetworkMismatch = Self(
-        "project-network-mismatch",
-        "The containers use a different docker network than the manifest",
+        "project-network-mismatch", "The containers' docker network does not match the manifest",
         cause: """
             All existing containers share a docker network that is not the project's network. The services on a \
             server find each other by name, so a recreated container would be cut off from the others.
@@ -14,8 +13,8 @@ extension ProblemCode {
     static let networkNotConnected = Self(
         "network-not-connected", "A container is not connected to the project's network",
         cause: """
-            Matriarch creates containers on the project's docker network, where the services on a server find each \
-            other by name. New containers could not reach this one.
+            Matriarch creates containers on the project's docker network, where the services on a server find \
+            each other by name. New containers would be unable to reach this one.
             """,
         remedy: """
             Run the `docker network connect` command from the message, which needs no restart. If the network does \
@@ -35,7 +34,8 @@ extension ProblemCode {
             """)
 
     static let hostNetworkPorts = Self(
-        "host-network-ports", "Leaving the host network would bypass the server's firewall",
+        "host-network-ports",
+        "Moving a container off the host network would bypass the server's firewall",
         cause: """
             The plan recreates a container that uses the host network and listens on all addresses. The new \
             container would publish those ports through docker, and published ports bypass the input rules of the \
@@ -59,7 +59,7 @@ extension ProblemCode {
             """)
 
     static let portsExposed = Self(
-        "ports-exposed", "Cluster ports are more open than the manifest specifies",
+        "ports-exposed", "Cluster ports are more exposed than the manifest allows",
         cause: """
             Containers that were created manually or by an older version publish ports on all addresses, or run \
             Patroni's API without a password. Anyone who can reach etcd or Patroni without a password can take \
@@ -83,7 +83,7 @@ extension ProblemCode {
             """)
 
     static let plaintextRestricted = Self(
-        "plaintext-restricted", "This plan limits connections without TLS to private networks",
+        "plaintext-restricted", "The plan allows non-TLS connections only from private networks",
         cause: """
             With `--accept close-ports`, the listed services stop accepting connections without TLS from outside \
             private networks.

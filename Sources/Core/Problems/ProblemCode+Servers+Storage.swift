@@ -28,7 +28,7 @@ extension ProblemCode {
             """)
 
     static let dataInUse = Self(
-        "data-in-use", "Another container has mounted a new member's data",
+        "data-in-use", "A new member's data directory is in use by another container",
         cause: """
             The plan would create a member on a volume or directory that another database container has mounted \
             read-write. That container may be the same member under another name. Two containers writing to the \
@@ -54,8 +54,8 @@ extension ProblemCode {
         "data-disk-missing", "A data disk is not mounted",
         cause: """
             The path in `postgres.dataPath`, `postgres.walPath` or `etcd.dataPath` does not exist on the server, \
-            which blocks the creation of members there. Or an existing member has stopped and its directory under \
-            that path is empty or missing. The usual cause is a disk that was not mounted after a reboot.
+            so members cannot be created there. Alternatively, an existing member has stopped and its directory \
+            under that path is empty or missing. The usual cause is a disk that was not mounted after a reboot.
             """,
         remedy: """
             Mount the disk at that path, and apply again (docs/changes.md). Do not create a plain directory \
@@ -85,7 +85,7 @@ extension ProblemCode {
             """)
 
     static let leftoverData = Self(
-        "leftover-data", "Data of a removed member is still on disk",
+        "leftover-data", "A removed member's data is still on disk",
         cause: """
             The deletion of a member's data was interrupted, and left a directory whose name ends in `.deleted`. \
             No later plan removes it.

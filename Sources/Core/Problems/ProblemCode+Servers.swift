@@ -23,18 +23,18 @@ extension ProblemCode {
             `status` reports a warning.
             """,
         remedy: """
-            The message names the reason, such as an SSH timeout or a missing route. Check that `ssh SERVER docker \
-            ps` works, and run the command again. If the server is permanently lost, make sure that it stays \
-            powered off, and replace it in the manifest (docs/replace-server.md).
+            The message gives the reason, such as an SSH timeout or a missing route. Check that `ssh SERVER \
+            docker ps` works, and run the command again. If the server is permanently lost, make sure that it \
+            stays powered off, and replace it in the manifest (docs/replace-server.md).
             """)
 
     static let duplicateServer = Self(
-        "duplicate-server", "Two nodes of the manifest are the same server",
+        "duplicate-server", "Two nodes in the manifest refer to the same server",
         cause: """
-            Two entries under `nodes` lead to the same machine, for example because of a DNS alias, a copied line \
-            or an address that has moved. A plan would remove one node's containers on behalf of the other, so \
-            nothing is planned. A clone of a running virtual machine also looks like the original until it is \
-            rebooted.
+            Two entries under `nodes` lead to the same machine, for example because of a DNS alias, a copied \
+            line or an address that has moved. A plan would mistake one node's containers for the other's and \
+            remove them, so nothing is planned. A clone of a running virtual machine also looks like the \
+            original until it is rebooted.
             """,
         remedy: """
             Correct the address in the manifest, in DNS or in `~/.ssh/config`, or remove one of the entries. If \
@@ -73,21 +73,21 @@ extension ProblemCode {
             """)
 
     static let portSwap = Self(
-        "port-swap", "A port moves to another container before it is released",
+        "port-swap", "A port would be reassigned while it is still in use",
         cause: """
             The manifest gives a container a host port that another container of the cluster would still be using \
             at that point in the plan. This happens, for example, when two services swap ports.
             """,
         remedy: """
-            Make the change in two applies. First move the container to an unused port, then move it to its final \
+            Apply the change in two steps. First move the container to an unused port, then move it to its final \
             port.
             """)
 
     static let memberOutsideNodes = Self(
         "member-outside-nodes", "A member has a container on a server outside postgres.nodes",
         cause: """
-            A PostgreSQL member has a container on a server that is not allowed to run members. Matriarch does not \
-            accept a member only because a server reports one, since that server could be compromised.
+            A PostgreSQL member has a container on a server that is not allowed to run members. Matriarch does \
+            not accept a member merely because a server reports one, since that server could be compromised.
             """,
         remedy: """
             If you do not know who created the container, investigate the server first. To keep the member there, \
@@ -102,14 +102,14 @@ extension ProblemCode {
             from an old container that was never removed. It can also indicate a compromised server.
             """,
         remedy: """
-            If one container is stopped and not needed, remove it with the `docker rm` command in the message; its \
-            volume is kept. If Patroni knows the containers under different names, stop neither, and declare them \
-            under `postgres.members` as the message shows. Otherwise run `patronictl list`, keep the container \
-            that it lists, and stop the other.
+            If one container is stopped and not needed, remove it with the `docker rm` command in the message; \
+            its volume is kept. If Patroni lists the containers under different names, stop neither, and declare \
+            them under `postgres.members` as the message shows. Otherwise run `patronictl list`, keep the \
+            container that it lists, and stop the other.
             """)
 
     static let memberCannotMove = Self(
-        "member-cannot-move", "A member is pinned to a different server than it runs on",
+        "member-cannot-move", "A member is pinned to one server but runs on another",
         cause: """
             The manifest pins an existing member to another node. A member's data is stored on its server, so the \
             member cannot be moved.
@@ -120,7 +120,7 @@ extension ProblemCode {
             """)
 
     static let duplicateContainer = Self(
-        "duplicate-container", "A service has a second container",
+        "duplicate-container", "A service has a duplicate container",
         cause: """
             An apply was interrupted while it recreated the container, or someone started a second instance \
             manually.
@@ -140,7 +140,7 @@ extension ProblemCode {
             """)
 
     static let removalDeferred = Self(
-        "removal-deferred", "A container that is no longer declared is not removed yet",
+        "removal-deferred", "An undeclared container cannot be removed yet",
         cause: """
             The container is no longer in the manifest, but removing it is not safe yet. Either a server could not \
             be checked or is in maintenance, so the state of the replacement is unknown, or the container is an \
@@ -173,7 +173,7 @@ extension ProblemCode {
             """)
 
     static let imageRecordMissing = Self(
-        "image-record-missing", "Docker no longer has the image of a container",
+        "image-record-missing", "A container's image has been deleted",
         cause: """
             The image was deleted, for example with `docker image rm -f`, while the container still exists. \
             Without the image, Matriarch cannot distinguish settings that were removed from the manifest from the \
@@ -184,10 +184,11 @@ extension ProblemCode {
             """)
 
     static let memoryOvercommitted = Self(
-        "memory-overcommitted", "Several members each size their memory for the whole server",
+        "memory-overcommitted",
+        "Several members share a server, but each sizes its memory as if it ran alone",
         cause: """
-            Without a memory limit, Spilo sets `shared_buffers` to a quarter of the server's memory. Three or more \
-            members on this server do so, which leaves little memory for anything else.
+            Without a memory limit, Spilo sets `shared_buffers` to a quarter of the server's memory. This \
+            applies to three or more members on this server, which leaves little memory for anything else.
             """,
         remedy: """
             Set `postgres.resources.memory` to no more than the value in the note, and apply.

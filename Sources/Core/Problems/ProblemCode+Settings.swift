@@ -8,7 +8,8 @@ extension ProblemCode {
         ])
 
     static let parameterDecreaseMixed = Self(
-        "parameter-decrease-mixed", "A parameter decrease is combined with other restarts",
+        "parameter-decrease-mixed",
+        "A parameter cannot be lowered together with other changes that need a restart",
         cause: """
             A replica stops if one of these parameters is lower than on the leader: `max_connections`, \
             `max_prepared_transactions`, `max_locks_per_transaction`, `max_wal_senders` and `max_worker_processes`. \
@@ -30,7 +31,8 @@ extension ProblemCode {
             """)
 
     static let slotsNeedWalLevel = Self(
-        "slots-need-wal-level", "Logical slots are added before wal_level is in effect",
+        "slots-need-wal-level",
+        "Logical slots cannot be added until the new wal_level takes effect",
         cause: """
             The plan adds logical replication slots while a change of `wal_level` is not yet in effect on the \
             leader. Patroni would create the slots only after the apply has finished, and would then restart the \
@@ -64,7 +66,7 @@ extension ProblemCode {
             """)
 
     static let hbaBlocksHaproxy = Self(
-        "hba-blocks-haproxy", "pg_hba blocks the HAProxy on the leader's server",
+        "hba-blocks-haproxy", "pg_hba rejects connections from the HAProxy on the leader's server",
         cause: """
             The manifest declares a custom `pg_hba`, which replaces all of Spilo's rules. HAProxy connects to a \
             member on the same server from an address in docker's network, and no rule allows connections from \
@@ -88,7 +90,7 @@ extension ProblemCode {
             """)
 
     static let supabaseNoPublicUrl = Self(
-        "supabase-no-public-url", "Supabase Storage does not know its public URL",
+        "supabase-no-public-url", "Supabase Storage has no public URL configured",
         cause: """
             Without a public URL, Storage builds URLs from the request that the gateway forwards. Behind an HTTPS \
             proxy these URLs begin with `http`, so large uploads fail.

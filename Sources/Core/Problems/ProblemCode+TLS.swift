@@ -13,10 +13,10 @@ extension ProblemCode {
     static let certificateExpiring = Self(
         "certificate-expiring", "A certificate expires soon", kinds: [.certificate],
         cause: """
-            A certificate is valid for `tls.lifetime`, 90 days by default. Every plan renews it once two thirds of \
-            its lifetime have passed, but no such plan has been applied. The status turns yellow after three \
-            quarters of the lifetime and red after nine tenths. Until nine tenths have passed, a blocker in the plan \
-            also delays the renewal.
+            A certificate is valid for `tls.lifetime`, 90 days by default. Once two thirds of its lifetime have \
+            passed, every plan includes its renewal, but no such plan has been applied. The status turns yellow \
+            after three quarters of the lifetime and red after nine tenths. Until nine tenths have passed, a \
+            blocker in the plan also delays the renewal.
             """,
         remedy: """
             Run `matriarch apply`, which renews the certificate without a restart. Apply at least once a week, or \
@@ -37,8 +37,8 @@ extension ProblemCode {
     static let certificateNotYetValid = Self(
         "certificate-not-yet-valid", "A certificate is not valid yet", kinds: [.certificate],
         cause: """
-            The certificate's validity starts in the future: it was issued while a clock was ahead, or the server's \
-            clock is behind. It is rejected like an expired certificate.
+            The certificate's validity starts in the future: it was issued while a clock was ahead, or the \
+            server's clock is behind. It is rejected just as an expired certificate would be.
             """,
         remedy: """
             Correct the clock with `timedatectl set-ntp true`. If the certificate is still not valid, run `matriarch \
@@ -58,11 +58,12 @@ extension ProblemCode {
             """)
 
     static let certificateNameMissing = Self(
-        "certificate-name-missing", "A certificate lacks a required name", kinds: [.certificate],
+        "certificate-name-missing", "A certificate does not cover a required name or address",
+        kinds: [.certificate],
         cause: """
-            A certificate must be valid for `tls.names`, for its own server's addresses, and for the addresses of \
-            the servers that run HAProxy or PgBouncer. One of these names is missing, so clients that connect to it \
-            with `sslmode=verify-full` reject the certificate.
+            A certificate must be valid for `tls.names`, for its own server's addresses, and for the addresses \
+            of the servers that run HAProxy or PgBouncer. One of these names is missing, so clients that connect \
+            using that name with `sslmode=verify-full` reject the certificate.
             """,
         remedy: """
             Run `matriarch apply`, which issues a certificate with all names without a restart.
@@ -72,8 +73,8 @@ extension ProblemCode {
         "certificate-name-undeclared", "Certificates include a name that is not in the manifest",
         cause: """
             The current certificates are valid for a name or address that the manifest no longer lists. The next \
-            certificates that `apply` issues will omit it, and clients that connect to it with `sslmode=verify-full` \
-            will then fail.
+            certificates that `apply` issues will omit it, and clients that connect using that name with \
+            `sslmode=verify-full` will then fail.
             """,
         remedy: """
             If clients use that name or address, add it to `tls.names`. Otherwise, no action is needed.
@@ -123,17 +124,18 @@ extension ProblemCode {
             """)
 
     static let certificateRenewalOnly = Self(
-        "certificate-renewal-only", "The plan only issues certificates",
+        "certificate-renewal-only", "The plan issues certificates and omits all other changes",
         cause: """
-            Certificates are past nine tenths of their lifetime, or are already invalid so that the members' state \
-            cannot be checked. The plan omits all other changes, so that nothing delays the renewal.
+            Certificates are past nine tenths of their lifetime, or are already invalid, which prevents \
+            Matriarch from checking the members' state. The plan omits all other changes, so that nothing delays \
+            the renewal.
             """,
         remedy: """
             Apply this plan. Then plan and apply again for the remaining changes.
             """)
 
     static let certificateClockSkew = Self(
-        "certificate-clock-skew", "Clock skew prevents issuing a certificate",
+        "certificate-clock-skew", "A certificate cannot be issued because of clock skew",
         cause: """
             The server's clock differs from the other servers' clocks by a tenth of the certificate's lifetime or \
             more, so a new certificate might not be valid on all servers. The limit is at least 30 seconds and at \
@@ -148,7 +150,7 @@ extension ProblemCode {
             """)
 
     static let certificatePathOccupied = Self(
-        "certificate-path-occupied", "Another file occupies the path of a certificate",
+        "certificate-path-occupied", "Another file already exists at a certificate's path",
         cause: """
             The project directory contains a file that Matriarch did not write, at a path that is needed for a \
             certificate. Matriarch does not overwrite it.
