@@ -5,14 +5,14 @@ seen:
       mounts:
         - { source: { volume: pg }, target: /home/postgres/pgdata/pgroot, isReadOnly: false }
 plan: |
-  blocked: [data-not-mounted] postgres-2 on node-2: it has no mount at /home/postgres/pgdata; it mounts pg:/home/postgres/pgdata/pgroot; expected a mount at its data directory. To do: Matriarch has to recreate the container with its data at /home/postgres/pgdata. Stop the container, move the data into a dedicated volume, and start the container manually with that volume as its data directory. Then try again.
+  blocked: [data-not-mounted] postgres-2 on node-2: it has no mount at /home/postgres/pgdata; it mounts pg:/home/postgres/pgdata/pgroot; expected a mount at its data directory. To do: Stop the container, move the data into a dedicated volume, and start the container manually with that volume as its data directory. Then try again. When Matriarch recreates the container, it mounts the data at /home/postgres/pgdata.
 ---
 seen:
   postgres-2:
     container:
       mounts: [{ source: { volume: pg }, target: /home/postgres, isReadOnly: false }]
 plan: |
-  blocked: [data-not-mounted] postgres-2 on node-2: it has no mount at /home/postgres/pgdata; it mounts pg:/home/postgres; expected a mount at its data directory. To do: Matriarch has to recreate the container with its data at /home/postgres/pgdata. Stop the container, move the data into a dedicated volume, and start the container manually with that volume as its data directory. Then try again.
+  blocked: [data-not-mounted] postgres-2 on node-2: it has no mount at /home/postgres/pgdata; it mounts pg:/home/postgres; expected a mount at its data directory. To do: Stop the container, move the data into a dedicated volume, and start the container manually with that volume as its data directory. Then try again. When Matriarch recreates the container, it mounts the data at /home/postgres/pgdata.
 ---
 # Its PGROOT is elsewhere.
 applied: {}
@@ -24,4 +24,4 @@ seen:
       imageID: sha256:1
       environment: { PGROOT: /data/pgroot }
 plan: |
-  blocked: [data-not-mounted] postgres-2 on node-2: its data is in the directory set by PGROOT, not in /home/postgres/pgdata/pgroot; expected a mount at its data directory. To do: Matriarch has to recreate the container with its data at /home/postgres/pgdata. Stop the container, move the data into a dedicated volume, and start the container manually with that volume as its data directory. Then try again.
+  blocked: [data-not-mounted] postgres-2 on node-2: its data is in the directory set by PGROOT, not in /home/postgres/pgdata/pgroot; expected a mount at its data directory. To do: Stop the container, move the data into a dedicated volume, and start the container manually with that volume as its data directory. Then try again. When Matriarch recreates the container, it mounts the data at /home/postgres/pgdata.

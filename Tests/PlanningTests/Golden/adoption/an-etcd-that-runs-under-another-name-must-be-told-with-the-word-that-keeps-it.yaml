@@ -4,4 +4,4 @@ seen:
     { container: { service: etcd, managedBy: null, environment: { ETCD_NAME: etcd } } }
 only: [etcd.members]
 plan: |
-  note: [existing-etcd-member] node-2 already runs the etcd member etcd. To keep that member, use its name instead of etcd-2 under etcd.members
+  note: [existing-etcd-member] node-2 already runs an etcd member named etcd. To keep that member, use its name instead of etcd-2 under etcd.members

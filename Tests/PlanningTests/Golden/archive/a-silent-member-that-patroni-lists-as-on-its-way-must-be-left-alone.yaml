@@ -5,5 +5,5 @@ plan: |
 ---
 seen: { postgres-1: { view: { members: { postgres-3: { state: in archive recovery } } } } }
 plan: |
-  note: [member-left-alone] postgres-3: this plan skips the member because it is not responding yet, and Patroni lists it as starting or recovering
+  note: [member-left-alone] postgres-3 is skipped in this plan: it is not responding yet, and Patroni lists it as starting or recovering
   alarm: postgres-3 is not responding: timed out

@@ -9,8 +9,8 @@ seen:
       stuckCopies: 2
       archiving: { file: "000000010000000000000001", reason: "ERROR: no such region" }
 plan: |
-  note: [member-left-alone] postgres-2: this plan skips the member because it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
-  note: [member-left-alone] postgres-3: this plan skips the member because it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
+  note: [member-left-alone] postgres-2 is skipped in this plan: it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
+  note: [member-left-alone] postgres-3 is skipped in this plan: it is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
   alarm: postgres-2 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
   alarm: postgres-3 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region
   alarm: postgres-1 has not archived any WAL since it was created, and the file 000000010000000000000001 is still pending: ERROR: no such region

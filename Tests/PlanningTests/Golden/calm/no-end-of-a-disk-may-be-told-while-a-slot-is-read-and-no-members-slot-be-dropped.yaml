@@ -6,12 +6,12 @@ seen:
     postgres: { idleSlot: { name: postgres_2, isRead: true, held: 5000MiB, growth: 100MiB } }
 concerns: |
   exit 0
-  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which needs that WAL, is behind: matriarch logs postgres-2 --errors
+  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which uses this slot, is lagging: matriarch logs postgres-2 --errors
 ---
 seen: { postgres-1: { postgres: { idleSlot: { isRead: false } } } }
 concerns: |
   exit 1
-  critical slot postgres-1: the replication slot postgres_2 on postgres-1 is inactive, so PostgreSQL retains 4.8 GiB of WAL for it; the disk will be full in about 15 min. To do: find out why postgres-2, which needs that WAL, is behind: matriarch logs postgres-2 --errors
+  critical slot postgres-1: the replication slot postgres_2 on postgres-1 is inactive, so PostgreSQL retains 4.8 GiB of WAL for it; the disk will be full in about 15 min. To do: find out why postgres-2, which uses this slot, is lagging: matriarch logs postgres-2 --errors
 ---
 seen: { postgres-1: { postgres: { idleSlot: { name: cdc } } } }
 concerns: |

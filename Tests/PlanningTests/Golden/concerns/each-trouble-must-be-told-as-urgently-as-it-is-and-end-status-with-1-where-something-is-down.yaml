@@ -348,7 +348,7 @@ seen:
     postgres: { idleSlot: { name: postgres_2, isRead: true, held: 5000MiB, growth: 1000MiB } }
 concerns: |
   exit 0
-  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which needs that WAL, is behind: matriarch logs postgres-2 --errors
+  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which uses this slot, is lagging: matriarch logs postgres-2 --errors
 ---
 # A reader far behind, beside a small slot that nobody reads.
 from: bases/the-leader-says-how-it-is
@@ -359,7 +359,7 @@ seen:
       slowReader: { name: postgres_2, isRead: true, held: 5000MiB, growth: 0 }
 concerns: |
   exit 0
-  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which needs that WAL, is behind: matriarch logs postgres-2 --errors
+  warning slot postgres-1: the consumer of the replication slot postgres_2 is not keeping up with postgres-1, so PostgreSQL retains 4.8 GiB of WAL for it. To do: find out why postgres-2, which uses this slot, is lagging: matriarch logs postgres-2 --errors
 ---
 # A replica that starts.
 applied: {}
@@ -404,14 +404,14 @@ applied: {}
 seen: { etcd-1: { size: 1800MiB } }
 concerns: |
   exit 0
-  warning etcd_space etcd-1: etcd-1 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: compact and defragment etcd, one member at a time: matriarch apply
+  warning etcd_space etcd-1: etcd-1 uses 1.7 GiB of its 2.0 GiB storage quota, and will reject writes when the quota is reached. To do: compact and defragment etcd, one member at a time: matriarch apply
 ---
 # A full etcd.
 applied: {}
 seen: { etcd-1: { isHealthy: false, alarm: NOSPACE } }
 concerns: |
   exit 1
-  critical etcd_space etcd-1: etcd-1 has a full database and rejects writes. To do: compact and defragment etcd, one member at a time: matriarch apply
+  critical etcd_space etcd-1: etcd-1 has reached its storage quota and is rejecting writes. To do: compact and defragment etcd, one member at a time: matriarch apply
 ---
 # Clocks that differ.
 applied: {}

@@ -22,6 +22,6 @@ seen: { postgres-1: { patroniVersion: "3.1.2" } }
 only: [note]
 plan: |
   note: [slots-lost] postgres-1: manually created replication slots will be lost: cdc. To keep them, first declare all of them in postgres.slots, and apply that change on its own
-  note: [slots-lost] postgres-1: physical replication slots will lose their position in the switchover: kept. Patroni 3.2 and later preserve it
+  note: [slots-lost] postgres-1: physical replication slots will lose their position in the switchover: kept. Patroni 3.2 and later preserve slot positions
   note: [unlogged-tables-emptied] postgres-1: unlogged tables will be emptied: crm.public.cache
   note: [sessions-terminated] this plan will terminate sessions: 3 on postgres-2, 14 on postgres-1 (2 in a transaction, 1 listening)

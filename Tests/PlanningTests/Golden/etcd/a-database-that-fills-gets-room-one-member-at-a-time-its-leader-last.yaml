@@ -27,9 +27,9 @@ seen: { etcd-1 etcd-2 etcd-3: { used: 1700MiB } }
 plan: nothing
 concerns: |
   exit 0
-  warning etcd_space etcd-1: etcd-1 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
-  warning etcd_space etcd-2: etcd-2 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
-  warning etcd_space etcd-3: etcd-3 has a database of 1.7 GiB, and will reject writes at its quota of 2.0 GiB. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
+  warning etcd_space etcd-1: etcd-1 uses 1.7 GiB of its 2.0 GiB storage quota, and will reject writes when the quota is reached. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
+  warning etcd_space etcd-2: etcd-2 uses 1.7 GiB of its 2.0 GiB storage quota, and will reject writes when the quota is reached. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
+  warning etcd_space etcd-3: etcd-3 uses 1.7 GiB of its 2.0 GiB storage quota, and will reject writes when the quota is reached. To do: raise ETCD_QUOTA_BACKEND_BYTES in etcd.environment and apply, because the space is in use and cannot be reclaimed
 ---
 seen: { etcd-1 etcd-2 etcd-3: { used: null } }
 ---
@@ -45,4 +45,4 @@ plan: nothing
 ---
 seen: { etcd-2: { isHealthy: false, alarm: NOSPACE } }
 plan: |
-  alarm: etcd-2 has a full database and rejects writes
+  alarm: etcd-2 has reached its storage quota and is rejecting writes

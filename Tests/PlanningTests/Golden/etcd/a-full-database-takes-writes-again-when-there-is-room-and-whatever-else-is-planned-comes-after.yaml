@@ -6,9 +6,9 @@ plan: |
   [2] -> #3 defragment-etcd:etcd-3, etcd's database is full, so writes are failing
   [3] -> #4 defragment-etcd:etcd-1, etcd's database is full, so writes are failing
   [4] -> #5 disarm-etcd:etcd-1, etcd's database is full, so writes are failing
-  alarm: etcd-1 has a full database and rejects writes
-  alarm: etcd-2 has a full database and rejects writes
-  alarm: etcd-3 has a full database and rejects writes
+  alarm: etcd-1 has reached its storage quota and is rejecting writes
+  alarm: etcd-2 has reached its storage quota and is rejecting writes
+  alarm: etcd-3 has reached its storage quota and is rejecting writes
 details: |
   compact-etcd:etcd-1
     does etcd compact etcd_member=etcd-1

@@ -53,4 +53,4 @@ seen:
     folders: { etcd-2: /srv/etcd/crm_etcd-2 }
     disks: { /srv/etcd: { free: 90000MiB, isOnRoot: false, filled: [] } }
 plan: |
-  blocked: [etcd-all-data-lost] etcd-2: its data directory /srv/etcd/crm_etcd-2 is empty, and so are those of all other etcd members; expected the member's data to exist as long as its container or volume does. To do: If the data is on another disk, mount that disk. If the data is lost, run on node-2: cd /opt/crm && docker compose rm -sf etcd-2; docker volume rm crm_etcd-2. Then run matriarch apply to create a new etcd cluster.
+  blocked: [etcd-all-data-lost] etcd-2: its data directory /srv/etcd/crm_etcd-2 is empty, and so are those of all other etcd members; expected etcd data in that directory, because the member's container or volume still exists. To do: If the data is on another disk, mount that disk. If the data is lost, run on node-2: cd /opt/crm && docker compose rm -sf etcd-2; docker volume rm crm_etcd-2. Then run matriarch apply to create a new etcd cluster.

@@ -11,7 +11,7 @@ plan: |
   [] -> #1 compact-etcd:etcd-1, etcd's database is full, so writes are failing
   [1] -> #2 defragment-etcd:etcd-1, etcd's database is full, so writes are failing
   [2] -> #3 disarm-etcd:etcd-1, etcd's database is full, so writes are failing
-  alarm: etcd-1 has a full database and rejects writes
+  alarm: etcd-1 has reached its storage quota and is rejecting writes
 ---
 applied: { etcd: { members: { etcd-3: null } } }
 seen: { etcd-1 etcd-2: { size: 1800MiB } }

@@ -2,9 +2,9 @@ manifest: { etcd: { image: "quay.io/coreos/etcd:v3.5.32" } }
 seen: { etcd-1 etcd-2 etcd-3: { container: { image: "quay.io/coreos/etcd:v3.6.4" } } }
 only: [blocked]
 plan: |
-  blocked: [etcd-version-change-unsupported] etcd-1: it runs etcd 3.6.4; expected an image of 3.6 or later, because its data was written by that version; the manifest has 3.5.32. To do: Keep the current image. To downgrade, run etcdctl downgrade enable 3.5, manually switch one member to the older image, and apply.
-  blocked: [etcd-version-change-unsupported] etcd-2: it runs etcd 3.6.4; expected an image of 3.6 or later, because its data was written by that version; the manifest has 3.5.32. To do: Keep the current image. To downgrade, run etcdctl downgrade enable 3.5, manually switch one member to the older image, and apply.
-  blocked: [etcd-version-change-unsupported] etcd-3: it runs etcd 3.6.4; expected an image of 3.6 or later, because its data was written by that version; the manifest has 3.5.32. To do: Keep the current image. To downgrade, run etcdctl downgrade enable 3.5, manually switch one member to the older image, and apply.
+  blocked: [etcd-version-change-unsupported] etcd-1: it runs etcd 3.6.4; expected etcd 3.6 or later, because an older version cannot use its data. The manifest specifies 3.5.32. To do: Keep the current image. To downgrade, run etcdctl downgrade enable 3.5, manually switch one member to the older image, and apply.
+  blocked: [etcd-version-change-unsupported] etcd-2: it runs etcd 3.6.4; expected etcd 3.6 or later, because an older version cannot use its data. The manifest specifies 3.5.32. To do: Keep the current image. To downgrade, run etcdctl downgrade enable 3.5, manually switch one member to the older image, and apply.
+  blocked: [etcd-version-change-unsupported] etcd-3: it runs etcd 3.6.4; expected etcd 3.6 or later, because an older version cannot use its data. The manifest specifies 3.5.32. To do: Keep the current image. To downgrade, run etcdctl downgrade enable 3.5, manually switch one member to the older image, and apply.
 ---
 seen: { etcd-2 etcd-3: { container: { image: "quay.io/coreos/etcd:v3.5.32" } } }
 only: [blocked]

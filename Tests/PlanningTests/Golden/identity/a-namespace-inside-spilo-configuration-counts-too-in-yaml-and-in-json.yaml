@@ -9,7 +9,7 @@ plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared; env/postgres-2.env (differs) → as declared
   blocked: [namespace-mismatch] postgres-2: this member runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
   note: [container-adopted] postgres-2 on node-2 was made by hand and matches
-  note: [ports-exposed] these services are reachable from the private network without a password: (sensitive) To close these ports, apply with --accept close-ports, which recreates their containers one at a time
+  note: [ports-exposed] no password is needed to reach these services from the private network: postgres-2. To close these ports, apply with --accept close-ports, which recreates their containers one at a time
 ---
 seen:
   postgres-2:
@@ -18,7 +18,7 @@ plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared; env/postgres-2.env (differs) → as declared
   blocked: [namespace-mismatch] postgres-2: this member runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
   note: [container-adopted] postgres-2 on node-2 was made by hand and matches
-  note: [ports-exposed] these services are reachable from the private network without a password: (sensitive) To close these ports, apply with --accept close-ports, which recreates their containers one at a time
+  note: [ports-exposed] no password is needed to reach these services from the private network: postgres-2. To close these ports, apply with --accept close-ports, which recreates their containers one at a time
 ---
 seen:
   postgres-2:
@@ -27,7 +27,7 @@ plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared; env/postgres-2.env (differs) → as declared
   blocked: [namespace-mismatch] postgres-2: this member runs with the namespace prod in SPILO_CONFIGURATION; expected the namespace service. To do: Set the members' current namespace in postgres.spiloConfiguration. The members would not find their cluster in a different namespace.
   note: [container-adopted] postgres-2 on node-2 was made by hand and matches
-  note: [ports-exposed] these services are reachable from the private network without a password: (sensitive) To close these ports, apply with --accept close-ports, which recreates their containers one at a time
+  note: [ports-exposed] no password is needed to reach these services from the private network: postgres-2. To close these ports, apply with --accept close-ports, which recreates their containers one at a time
 ---
 manifest: { postgres: { spiloConfiguration: { namespace: /prod/ } } }
 only: [blocked]

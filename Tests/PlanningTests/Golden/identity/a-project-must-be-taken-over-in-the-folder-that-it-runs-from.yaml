@@ -11,7 +11,7 @@ plan: |
 seen: { etcd-3 postgres-3 haproxy@node-3: { container: { directory: /root } } }
 only: [blocked, old compose files]
 plan: |
-  note: [old-compose-files] after the apply, remove the old compose files, if they are still there: docker compose up would bring the old containers back. They are in /root, /srv/shop
+  note: [old-compose-files] after the apply, remove any old compose files, because docker compose up would use them to bring the old containers back. Look in /root, /srv/shop
 ---
 manifest: { project: { name: crm, directory: /srv/shop } }
 seen: { etcd-3 postgres-3 haproxy@node-3: { container: { directory: /srv/shop } } }

@@ -8,7 +8,7 @@ seen:
   postgres-1: { role: replica, state: start failed, view: { members: [] } }
 plan: |
   [] -> #1 configure, configuration.postgresql.parameters.wal_buffers "900GB" → "16MB"
-  note: [member-left-alone] postgres-1: this plan skips the member because it failed to start
+  note: [member-left-alone] postgres-1 is skipped in this plan: it failed to start
   alarm: writes are failing because no member reports being the leader
   alarm: postgres-1 failed to start
 details: |

@@ -2,9 +2,9 @@
 # ports may be the cause, while one of them leads.
 seen: { postgres-1 postgres-2 postgres-3: timed out }
 plan: |
-  note: [member-left-alone] postgres-1: this plan skips the member because Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-1: cd /opt/crm && docker compose restart postgres-1
-  note: [member-left-alone] postgres-2: this plan skips the member because Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-2: cd /opt/crm && docker compose restart postgres-2
-  note: [member-left-alone] postgres-3: this plan skips the member because Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-3: cd /opt/crm && docker compose restart postgres-3
+  note: [member-left-alone] postgres-1 is skipped in this plan: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-1: cd /opt/crm && docker compose restart postgres-1
+  note: [member-left-alone] postgres-2 is skipped in this plan: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-2: cd /opt/crm && docker compose restart postgres-2
+  note: [member-left-alone] postgres-3 is skipped in this plan: Patroni is not responding on any member (timed out), so the leader is unknown. Check the servers' load and the network to Patroni's ports. If Patroni hangs, run on node-3: cd /opt/crm && docker compose restart postgres-3
   alarm: postgres-1 is not responding: timed out
   alarm: postgres-2 is not responding: timed out
   alarm: postgres-3 is not responding: timed out

@@ -7,9 +7,9 @@ manifest:
   haproxy: { ports: { write: 6000 } }
 only: [blocked]
 plan: |
-  blocked: [proxy-would-lose-leader] haproxy on node-1: this service is recreated last because its ports or mounts change, and until then it cannot reach the next leader, postgres-2, at the new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
-  blocked: [proxy-would-lose-leader] haproxy on node-2: this service is recreated last because its ports or mounts change, and until then it cannot reach the next leader, postgres-2, at the new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
-  blocked: [proxy-would-lose-leader] haproxy on node-3: this service is recreated last because its ports or mounts change, and until then it cannot reach the next leader, postgres-2, at the new address; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-1: this service cannot reach the next leader, postgres-2, at its new address until the service is recreated, which happens last because its ports or mounts change; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-2: this service cannot reach the next leader, postgres-2, at its new address until the service is recreated, which happens last because its ports or mounts change; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
+  blocked: [proxy-would-lose-leader] haproxy on node-3: this service cannot reach the next leader, postgres-2, at its new address until the service is recreated, which happens last because its ports or mounts change; expected the leader to stay reachable for clients. To do: Apply in two steps: first without the new ports and mounts of haproxy, then with them.
 ---
 # The next leader stays where it is.
 manifest:

@@ -13,4 +13,4 @@ plan: |
 seen: { node-2: { strangeScope: crm } }
 only: [bootstrap, blocked]
 plan: |
-  blocked: [unrecognized-patroni] node-2: a Patroni instance of cluster crm responds on port 8008, but its container was not recognized; expected no existing cluster on this server before a new cluster is created. To do: If Patroni runs in a container of this compose project, declare that service under postgres.members. Matriarch cannot adopt a Patroni instance that runs outside docker: in that case, use other servers.
+  blocked: [unrecognized-patroni] node-2: a Patroni instance of cluster crm responds on port 8008, but its container was not recognized; expected no existing cluster on this server before a new cluster is created. To do: If Patroni runs in a container of this compose project, declare that service under postgres.members. Matriarch cannot adopt a Patroni instance that runs outside Docker; in that case, use other servers.

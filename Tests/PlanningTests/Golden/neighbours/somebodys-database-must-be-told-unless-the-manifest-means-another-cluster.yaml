@@ -13,7 +13,7 @@ seen:
         ports: []
 only: [bootstrap, blocked]
 plan: |
-  blocked: [other-databases] crm: other databases are already running on these servers: the container wiki-db-1 on node-1, the program etcd on node-1; expected the manifest to confirm that it describes a separate cluster. To do: To create a new, empty cluster alongside these databases, set project: { name: crm }. Matriarch cannot adopt a PostgreSQL server that runs without Patroni: dump its data and load it into the new cluster (matriarch backup load).
+  blocked: [other-databases] crm: other databases are already running on these servers: the container wiki-db-1 on node-1, the program etcd on node-1; expected an explicit project name in the manifest, to confirm that this is a separate cluster. To do: To create a new, empty cluster alongside these databases, set project: { name: crm }. Matriarch cannot adopt a PostgreSQL server that runs without Patroni: dump its data and load it into the new cluster (matriarch backup load).
 ---
 manifest: { project: { name: crm } }
 only: [bootstrap, blocked]

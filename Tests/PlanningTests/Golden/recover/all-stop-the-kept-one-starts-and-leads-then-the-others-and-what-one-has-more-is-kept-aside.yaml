@@ -66,7 +66,7 @@ details: |
 # Who leads only since all were compared is not stopped.
 command: recover --keep postgres-1
 plan: |
-  blocked: [recovery-state-changed] postgres-2: it has become a leader in the meantime; expected the same leaders as when the data was compared. To do: Run matriarch recover again to repeat the comparison.
+  blocked: [recovery-state-changed] postgres-2: it has become a leader since the members' data was compared; expected no leader change during the recovery. To do: Run matriarch recover again to repeat the comparison.
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 ---
 # A member without a container holds nothing up.

@@ -3,7 +3,7 @@ plan: nothing
 ---
 seen: { etcd-1 etcd-3: { isHealthy: false, leaderID: null }, etcd-2: lost }
 plan: |
-  blocked: [etcd-recovery-not-needed] etcd: etcd-1, etcd-3 still have their data and are enough for a quorum, but have not formed one; expected data loss on a majority of the members, the only etcd failure that matriarch recover repairs. To do: Check that these members are running and can reach each other. Run matriarch start, then matriarch apply.
+  blocked: [etcd-recovery-not-needed] etcd: etcd-1, etcd-3 still have their data and are enough for a quorum, but have not formed one; expected a majority of the members to have lost their data; matriarch recover repairs etcd only in that case. To do: Check that these members are running and can reach each other. Run matriarch start, then matriarch apply.
   alarm: etcd-1 is not healthy
   alarm: etcd-2 has no container
   alarm: etcd-3 is not healthy

@@ -1,6 +1,6 @@
 seen: { postgres-2: { role: leader } }
 plan: |
-  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. Otherwise Patroni will discard rows from one of them.
+  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. If you do not choose, Patroni will discard rows from one of them.
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 ---
 command: stop
@@ -15,7 +15,7 @@ plan: |
 ---
 command: switchover --to postgres-3
 plan: |
-  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. Otherwise Patroni will discard rows from one of them.
+  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. If you do not choose, Patroni will discard rows from one of them.
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 ---
 # `status` advised to end the pause, by which Patroni deletes rows.
@@ -33,7 +33,7 @@ concerns: |
 seen: { postgres-3: { startedAt: "9:00" } }
 command: restart postgres-3
 plan: |
-  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. Otherwise Patroni will discard rows from one of them.
+  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. If you do not choose, Patroni will discard rows from one of them.
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 concerns: |
   exit 1
@@ -41,7 +41,7 @@ concerns: |
 ---
 command: apply
 plan: |
-  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. Otherwise Patroni will discard rows from one of them.
+  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. If you do not choose, Patroni will discard rows from one of them.
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 status: |
   crm is down: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks [split-brain].
@@ -55,6 +55,6 @@ status: |
   haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
   backups     none in the manifest; see docs/backups.md
   next        compare their data and choose which to keep: matriarch recover --dry-run
-              [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2. Run matriarch recover to compare their data and choose which to keep. Otherwise Patroni will discard rows from one of them.
+              [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2. Run matriarch recover to compare their data and choose which to keep. If you do not choose, Patroni will discard rows from one of them.
 
   To look up a code in brackets, run `matriarch explain CODE`.

@@ -1,7 +1,7 @@
 applied: { postgres: { replicas: 1, members: { postgres-3: null } } }
 seen: { postgres-2: { replicationState: null, container: { startedAt: 9000 } } }
 plan: |
-  note: [member-left-alone] postgres-2: this plan skips the member because it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
+  note: [member-left-alone] postgres-2 is skipped in this plan: it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
   alarm: postgres-2 is running but not streaming
 ---
 seen: { postgres-2: { timeline: 2 } }

@@ -7,7 +7,7 @@ plan: |
 seen: { postgres-1: { isPaused: false }, postgres-2: { role: leader } }
 only: [blocked, postgres]
 plan: |
-  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. Otherwise Patroni will discard rows from one of them.
+  blocked: [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Run matriarch recover to compare their data and choose which to keep. If you do not choose, Patroni will discard rows from one of them.
   alarm: more than one member reports being the leader: postgres-1, postgres-2; each may have rows that the other lacks
 ---
 # Replicas say so for a while after its end.

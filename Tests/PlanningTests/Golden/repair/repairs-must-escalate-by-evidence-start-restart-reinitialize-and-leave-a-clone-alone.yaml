@@ -16,7 +16,7 @@ plan: |
 ---
 seen: { postgres-3: { container: { startedAt: 9941 } } }
 plan: |
-  note: [member-left-alone] postgres-3: this plan skips the member because it is running but not streaming
+  note: [member-left-alone] postgres-3 is skipped in this plan: it is running but not streaming
   alarm: postgres-3 is running but not streaming
 ---
 seen: { postgres-3: { container: { startedAt: 9940 } } }
@@ -55,4 +55,4 @@ plan: |
 ---
 seen: { postgres-3: { state: creating replica, container: { startedAt: 100 } } }
 plan: |
-  note: [member-left-alone] postgres-3: this plan skips the member because it is being cloned. No other member is taken down until this member is healthy
+  note: [member-left-alone] postgres-3 is skipped in this plan: it is being cloned. No other member is taken down until this member is healthy

@@ -1,7 +1,7 @@
 seen: { postgres-2 postgres-3: { replicationState: null, container: { startedAt: 9000 } } }
 plan: |
-  note: [member-left-alone] postgres-2: this plan skips the member because it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
-  note: [member-left-alone] postgres-3: this plan skips the member because it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
+  note: [member-left-alone] postgres-2 is skipped in this plan: it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
+  note: [member-left-alone] postgres-3 is skipped in this plan: it is running but not streaming, and no replica is streaming from postgres-1. Check the network, the settings and the disks before you rebuild this member
   alarm: postgres-2 is running but not streaming
   alarm: postgres-3 is running but not streaming
 concerns: |

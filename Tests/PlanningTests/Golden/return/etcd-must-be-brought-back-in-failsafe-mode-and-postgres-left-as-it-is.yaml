@@ -15,7 +15,7 @@ plan: |
   [] -> #6 pull:node-3:spilo-17:4.0-p4, spilo-17:4.0-p4 is not on node-3
   [1,2,3,4,5,6] -> #7 start:etcd-1@node-1, its container has exited
   [1,2,3,4,5,6] -> #8 start:etcd-2@node-2, its container has exited
-  note: [plan-again] PostgreSQL is not changed until etcd is back and Patroni's failsafe mode has ended. Then run matriarch plan again
+  note: [plan-again] changes to PostgreSQL are postponed until etcd is available and Patroni has left failsafe mode. Run matriarch plan again after that
   alarm: Patroni cannot reach etcd and is keeping the leader running in failsafe mode
   alarm: etcd-3 could not be checked: refused
 ---
@@ -28,4 +28,4 @@ plan: |
 seen: { postgres-1 postgres-2 postgres-3: { role: replica } }
 only: [blocked]
 plan: |
-  blocked: [failsafe-active] crm: no member reports being the leader; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: Wait a minute, then run matriarch plan again. The leader has stepped down.
+  blocked: [failsafe-active] crm: no member reports being the leader; expected exactly one leader, with Patroni neither paused nor in failsafe mode. To do: The leader has stepped down. Wait a minute, then run matriarch plan again.

@@ -8,7 +8,7 @@ plan: |
   [] -> #1 write:node-1, env/app.env (differs) → as declared
   [1] -> #2 give-roles, the password of the role web is set from the secret web
   [2] -> #3 recreate:app@node-1, environment.PASSWORD (sensitive) → (sensitive)
-  note: [role-password-changes] web: once the password is set, logins with any other password fail. Existing sessions stay connected
+  note: [role-password-changes] web: after this plan sets the role's password, logins with any other password will fail. Existing sessions stay connected
   note: [service-briefly-unavailable] app: unavailable for a few seconds during the restart, because no other server runs the same service
 ---
 seen: { catalog: too many clients already }

@@ -15,8 +15,8 @@ only: [clock]
 from: bases/with-tls
 seen: { node-2: { certificates: { own: { tls/server.pem: { begins: 13600, ends: 7789600 } } } } }
 plan: |
-  [] -> #1 issue-certificates:node-2, the certificate of node-2 is not valid before 1970-01-01T03:46:40Z
+  [] -> #1 issue-certificates:node-2, the certificate of node-2 is not valid yet (valid from 1970-01-01T03:46:40Z)
   note: [certificate-renewal-only] the members' state cannot be checked without valid certificates. This plan only issues new certificates. After applying it, run plan again
 concerns: |
   exit 1
-  critical certificate node-2: the certificate of node-2 is not valid before 1970-01-01T03:46:40Z. To do: issue a new certificate: matriarch apply
+  critical certificate node-2: the certificate of node-2 is not valid yet (valid from 1970-01-01T03:46:40Z). To do: issue a new certificate: matriarch apply

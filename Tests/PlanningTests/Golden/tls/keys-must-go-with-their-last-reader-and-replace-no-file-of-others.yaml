@@ -11,5 +11,5 @@ applied: {}
 manifest: { secrets: { authority: { env: C } }, tls: { authority: managed } }
 seen: { node-2: { files: { tls/server.pem: mine } } }
 plan: |
-  blocked: [certificate-path-occupied] node-2: tls/server.pem exists, but was not written by Matriarch; expected no existing file, because the server's certificates are stored there. To do: Move the file out of /opt/crm, then try again.
+  blocked: [certificate-path-occupied] node-2: tls/server.pem exists, but was not written by Matriarch; expected this path to be free for the server's certificates. To do: Move the file out of /opt/crm, then try again.
 only: [written by Matriarch]

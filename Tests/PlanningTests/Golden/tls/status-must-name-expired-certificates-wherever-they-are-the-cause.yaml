@@ -14,7 +14,7 @@ from: bases/with-tls
 seen: { node-2: { restsSince: 9000, certificates: { own: { tls/server.pem: { ends: 9500 } } } } }
 concerns: |
   exit 1
-  critical certificate node-2: the certificate of node-2 expired at 1970-01-01T02:38:20Z. To do: when the maintenance is finished, provide the secret authority and renew the certificate: matriarch maintain … node-2 --done
+  critical certificate node-2: the certificate of node-2 expired at 1970-01-01T02:38:20Z. To do: when the maintenance is finished, provide the secret named authority and renew the certificate: matriarch maintain … node-2 --done
 only: [exit, certificate]
 ---
 # A name that waits for an approval hid the coming end.

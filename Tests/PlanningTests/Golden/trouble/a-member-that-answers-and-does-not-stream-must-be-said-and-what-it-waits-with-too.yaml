@@ -1,6 +1,6 @@
 seen: { postgres-3: { state: creating replica, replicationState: null } }
 plan: |
-  note: [member-left-alone] postgres-3: this plan skips the member because it is being cloned. No other member is taken down until this member is healthy
+  note: [member-left-alone] postgres-3 is skipped in this plan: it is being cloned. No other member is taken down until this member is healthy
 ---
 manifest: { postgres: { members: { postgres-3: { environment: { LOG_LEVEL: debug } } } } }
 plan: |

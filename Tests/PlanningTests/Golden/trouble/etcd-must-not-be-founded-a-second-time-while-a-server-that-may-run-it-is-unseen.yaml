@@ -7,5 +7,5 @@ plan: |
   [1] -> #2 create:haproxy@node-3, there is no container for haproxy on node-3
   blocked: [server-unreachable] etcd-2: etcd is not responding, and node-1 could not be checked; expected etcd to respond, or every node to be reachable before a new etcd cluster is created. To do: Make the server reachable or remove it from the manifest, then try again.
   blocked: [server-unreachable] etcd-3: etcd is not responding, and node-1 could not be checked; expected etcd to respond, or every node to be reachable before a new etcd cluster is created. To do: Make the server reachable or remove it from the manifest, then try again.
-  blocked: [server-unreachable] postgres-2, postgres-3: there is no leader, and node-1 could not be checked; expected a leader to clone from, or every server to be reachable. To do: Make the server reachable or remove it from the manifest, then try again.
+  blocked: [server-unreachable] postgres-2, postgres-3: there is no leader, and node-1 could not be checked; expected either a running leader to clone from or all servers reachable. To do: Make the server reachable or remove it from the manifest, then try again.
   alarm: node-1 could not be checked: connection refused

@@ -11,18 +11,18 @@ plan: |
 seen: { postgres-1 postgres-2 postgres-3 postgres-4: { serverVersion: 120004 } }
 only: [blocked]
 plan: |
-  blocked: [major-version-mismatch] postgres-1: this member runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-2: this member runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-3: this member runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-4: this member runs PostgreSQL 12; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-1: this member runs PostgreSQL 12; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-2: this member runs PostgreSQL 12; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-3: this member runs PostgreSQL 12; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-4: this member runs PostgreSQL 12; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-12 to spilo-16. A new image cannot upgrade the data to another major version.
 ---
 seen: { postgres-1 postgres-2 postgres-3 postgres-4: { serverVersion: 180004 } }
 only: [blocked]
 plan: |
-  blocked: [major-version-mismatch] postgres-1: this member runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-2: this member runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-3: this member runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-4: this member runs PostgreSQL 18; expected an image that includes that version; ghcr.io/zalando/spilo-17:4.0-p3 includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-1: this member runs PostgreSQL 18; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-2: this member runs PostgreSQL 18; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-3: this member runs PostgreSQL 18; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-4: this member runs PostgreSQL 18; expected an image that includes that version, but ghcr.io/zalando/spilo-17:4.0-p3 only includes 13 to 17. To do: Use an image from spilo-18 to spilo-22. A new image cannot upgrade the data to another major version.
 ---
 # Nothing tells what it has.
 manifest: { postgres: { image: "registry/postgres-ha:1" } }
