@@ -42,4 +42,4 @@ cluster.yaml:
   postgres: { members: { postgres-1: { ports: { postgres: 6433, patroni: 9008 } } } }
 world: { applied: before.yaml }
 run: matriarch plan cluster.yaml
-has: ["^Blockers", "cannot reach the next leader, postgres-1, at the new address"]
+has: ["^Blockers", "cannot reach the next leader, postgres-1, at its new address"]
