@@ -41,8 +41,12 @@ extension LabTests {
             let outputs = try Self.runEverything(environment, in: folder)
 
             for (what, text) in outputs { Self.expectNone(of: values, in: text, what) }
-            for file in try FileManager.default.contentsOfDirectory(atPath: folder.path) {
+            for file in try FileManager.default.subpathsOfDirectory(atPath: folder.path) {
                 let path = folder.appending(path: file)
+                // The controller keeps its state in a directory.
+                if try path.resourceValues(forKeys: [.isDirectoryKey]).isDirectory == true {
+                    continue
+                }
                 let text = String(decoding: try Data(contentsOf: path), as: UTF8.self)
                 Self.expectNone(of: values, in: text, file)
                 let mode = try FileManager.default.attributesOfItem(atPath: path.path)[
