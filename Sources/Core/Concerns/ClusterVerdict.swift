@@ -13,7 +13,8 @@ package struct ClusterVerdict: Sendable {
         nodes: some Collection<String>
     ) {
         (self.cluster, self.health) = (cluster, health)
-        let kinds = Concern.Kind.allCases
+        // What could not be checked is the reason for the verdict `unknown`, so it precedes other warnings.
+        let kinds = (health == .unknown ? [.unseen] : []) + Concern.Kind.allCases
         causes = concerns.sorted { left, right in
             if left.level != right.level { return left.level > right.level }
             let places = [left, right].map { kinds.firstIndex(of: $0.kind) ?? 0 }
