@@ -11,6 +11,15 @@ import Testing
         #expect(!Rules.mayNotLead(["failover_priority": .int(0), "nofailover": .bool(false)]))
     }
 
+    /// A healthy first apply ended with a warning that no replica could be promoted.
+    @Test("an apply waits while Patroni has yet to choose a synchronous standby")
+    func firstStandby() throws {
+        var world = try converged()
+        #expect(try !world.look().awaitsSynchronousStandby)
+        world.observed.configuration = .known(.object(["synchronous_mode": .bool(true)]))
+        #expect(try world.look().awaitsSynchronousStandby)
+    }
+
     @Test("Patroni's own synchronous mode must take the place of Postgres' setting")
     func standbyNames() throws {
         let names = #"{"postgresql": {"parameters": {"synchronous_standby_names": "*"}}}"#

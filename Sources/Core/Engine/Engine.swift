@@ -90,9 +90,11 @@ package struct Engine: Sendable {
                 }
             }
             var last = try await look()
-            // Patroni hands them to Postgres with its next turn.
+            // Patroni applies parameters and chooses a synchronous standby in its next loop.
             let late = time.now + .seconds(last.observed.turn + 5)
-            while last.hasMoreUnusedParameters(than: current), time.now < late {
+            while last.hasMoreUnusedParameters(than: current)
+                || session.goal == .manifest && last.awaitsSynchronousStandby, time.now < late
+            {
                 await time.sleep(for: .seconds(1))
                 last = try await look()
             }

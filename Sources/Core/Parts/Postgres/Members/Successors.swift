@@ -142,3 +142,12 @@ extension Situation {
 extension Look {
     var successors: Successors { Successors(topology: topology, health: health) }
 }
+
+extension Look {
+    /// Whether there is no failover candidate only because Patroni has yet to choose a synchronous standby.
+    var awaitsSynchronousStandby: Bool {
+        let successors = Successors(topology: topology, health: health)
+        return leader != nil && successors.ready.isEmpty
+            && topology.members.map(\.name).contains(where: successors.lacksOnlySynchrony)
+    }
+}
