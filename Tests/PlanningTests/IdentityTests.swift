@@ -87,7 +87,8 @@ import Testing
                     remedy: "Add the member's server back under nodes. To remove the member,"
                         + " pin members to the other servers"
                         + " or lower postgres.replicas, and apply. Only then remove the server"
-                        + " from the manifest.",
+                        + " from the manifest. If the server has just been shut down for good, wait instead:"
+                        + " Patroni forgets the member when its ttl expires, after 30 s by default.",
                     code: .memberOnUndeclaredServer)))
     }
 
