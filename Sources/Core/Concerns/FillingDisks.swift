@@ -57,7 +57,7 @@ extension Concerns {
             tell(
                 code: .diskFillingWithWal, .disk, Self.level(left), of: .member(name.service),
                 "\(name) is retaining WAL that cannot be archived" + Self.words(left),
-                remedy: "fix WAL archiving, or free up disk space on the server of \(name)")
+                remedy: "fix WAL archiving, or free up disk space on the server that runs \(name)")
         }
     }
 

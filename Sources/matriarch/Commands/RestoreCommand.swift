@@ -130,7 +130,8 @@ struct RestoreCommand: AsyncParsableCommand {
         if let to, to != "latest", Moments.seconds(of: to) == nil {
             throw ValidationError(
                 "\(to) is not a timestamp with a time zone. Write it like"
-                    + " 2026-12-22T14:03:00+01:00 or '2026-12-22 14:03:00+01'")
+                    + " 2026-12-22T14:03:00Z or '2026-12-22 15:03:00+01'. The times that matriarch logs"
+                    + " shows are in UTC, so append Z to them")
         }
         guard from.map(RestoredCopy.canBeFrom) ?? true else {
             throw ValidationError(

@@ -12,7 +12,7 @@ extension Checks {
                 if path.hasPrefix("postgres"), name.hasPrefix("WALE_"), !knowsWALE {
                     warn(
                         value.keyMark, "\(place) has no effect: Spilo 4.1 and later ignore it",
-                        hint: "write WALG_\(name.dropFirst(5))")
+                        hint: "use WALG_\(name.dropFirst(5)) instead")
                 }
                 guard let text = value.text, case .success(let template) = Template.read(text)
                 else { continue }

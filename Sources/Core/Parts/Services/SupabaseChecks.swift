@@ -35,7 +35,9 @@ extension Checks {
             kind.defaults[variable].flatMap { try? Template.read($0).get() }?.secretNames ?? []
         }
         let names = Set(secrets).sorted().map(\.rawValue).joined(separator: ", ")
-        let instead = names.isEmpty ? "" : ", or declare \(names) under secrets"
+        let instead =
+            names.isEmpty
+            ? "" : ", or declare these secrets so that Matriarch can set the variables: \(names)"
         warn(
             root["supabase"][kind.rawValue].keyMark,
             "\(path) does not work without \(missing.joined(separator: ", "))",

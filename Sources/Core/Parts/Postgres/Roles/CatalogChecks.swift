@@ -86,7 +86,7 @@ extension Checks {
         guard let from = role.from, !from.isEmpty else { return }
         let mark = view["from"].keyMark
         guard from.contains(RoleRules.servers) else {
-            let hint = "add the value \(RoleRules.servers) to the role's from list"
+            let hint = "add the value \(RoleRules.servers) to the role's `from` list"
             if let user = desired.services(of: role).first {
                 error(
                     mark, "\(path).from does not allow the service \(user.name) to connect",
@@ -127,7 +127,8 @@ extension Checks {
             mark,
             "the role \(name) can log in from anywhere that can reach HAProxy, because HAProxy hides the"
                 + " client's address",
-            hint: "use firewall.clients to restrict HAProxy to the networks in the role's from list"
+            hint:
+                "use firewall.clients to restrict HAProxy to the networks in the role's `from` list"
         )
     }
 }

@@ -21,7 +21,7 @@ extension Checks {
         if !view["standby_cluster"].isNull {
             refuse(
                 view["standby_cluster"],
-                "\(path).standby_cluster is not supported: the members would become a separate cluster",
+                "\(path).standby_cluster is not supported: the members would not replicate from the source",
                 hint:
                     "Matriarch cannot manage a standby cluster, which replicates from another cluster"
             )
