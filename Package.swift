@@ -75,6 +75,8 @@ let package = Package(
         library(
             "Core", ["LibYAML", "LibCrypto"],
             resources: [
+                .embedInCode("Import/kong.yml"),
+                .embedInCode("Import/supabase.yaml"),
                 .embedInCode("Parts/Backups/archive.sh"),
                 .embedInCode("Parts/Backups/current_logins.sql"),
                 .embedInCode("Parts/Backups/restore.sh"),
@@ -90,6 +92,7 @@ let package = Package(
                 .embedInCode("Parts/Postgres/Settings/parameters.txt"),
                 .embedInCode("Parts/Postgres/Rollout/restored_data.sh"),
                 .embedInCode("Parts/Postgres/Rollout/set_aside.sh"),
+                .embedInCode("Parts/Removal/removal.sh"),
                 .embedInCode("Parts/Servers/server_setup.sh"),
                 .embedInCode("Watching/source.sh"),
             ]),

@@ -13,6 +13,11 @@ kind: Cluster
 # The name of the cluster, which is also its Patroni scope. It cannot be changed later.
 name: orders
 
+# Optional. One host name for all servers that accept clients, for drivers that take no list of hosts. The
+# name is added to the certificates and used in connection strings. You create the DNS records, which
+# `matriarch connect --format dns` prints. By default, connection strings list the servers' addresses.
+dnsName: db.orders.example
+
 # Optional. The Docker Compose project, which is the same on every node. It is an ordinary project:
 # `docker compose ps` and `docker compose logs` in its directory show the containers that Matriarch runs.
 project:
@@ -53,6 +58,11 @@ nodes:
       <<: *login
       # Optional. If set, only this host key is accepted.
       fingerprint: SHA256:uNiVztksCsDhcc0u9e8BrqXVUTjTuOxtS3Zh9TQO0sE
+
+# Optional. A file of NAME=value lines, relative to this file. It provides the variables of `env` secrets that
+# are not set in the environment. `matriarch secrets` adds missing values to it. Back it up, and do not commit
+# it (see docs/secrets.md). By default, variables are read only from the environment.
+secretsFile: orders.secrets.env
 
 # The source of each secret: an environment variable, a file, or the output of a command.
 # A secret's value cannot be written in the manifest.
@@ -189,7 +199,7 @@ postgres:
         work_mem: 16MB
         log_statement: null
 
-  # Optional. Synchronous replication: false, true, or a mode with the number of synchronous replicas.
+  # Optional. Synchronous replication: false, true (the mode `on`), or a mode with the number of synchronous replicas.
   #   on:     commits wait for a replica as long as one is available
   #   quorum: any of the replicas can confirm a commit
   #   strict: writes are refused when no replica is available
@@ -270,14 +280,14 @@ pooler:
   environment: { TZ: UTC }                          # optional
   resources: { memory: 256MiB, cpus: 1 }            # optional
 
-# Optional. TLS certificates for all components. Each apply renews the certificates that are due.
-# See docs/network.md.
+# Optional. TLS certificates for all components. `matriarch renew` and each apply renew the certificates that
+# are due. See docs/network.md and docs/certificates.md.
 tls:
   # The certificate authority (CA). With `ca: managed`, Matriarch derives a CA from the secret named authority.
   ca: { certificate: { file: ca.pem }, key: { secret: ca-key } }
   clients: allow            # optional; `require` rejects database connections without TLS
-  names: [db.shop.example]  # optional; host names that clients connect to, in addition to the servers' addresses
-  lifetime: 90 days         # optional; how long a certificate is valid. 90 days is the maximum
+  names: [db.shop.example]  # optional; host names that clients connect to, besides dnsName and the servers' addresses
+  lifetime: 90 days         # optional; how long a certificate is valid. Default: 90 days; maximum: 10 years
 
 # Optional. Closes the cluster's ports to everyone except its own servers and the addresses below.
 # See docs/network.md.

@@ -23,11 +23,29 @@ package struct SecretsFailure: Error, Equatable, Sendable, CustomStringConvertib
     package var description: String { problems.joined(separator: "\n") }
 }
 
+/// What was found of each secret, for a caller that can do without some of them.
+package struct SecretSurvey: Sendable {
+    package var secrets = Secrets()
+    package var warnings: [String] = []
+    var failures: [SecretName: SourceProblem] = [:]
+
+    /// The secrets whose variable or file does not exist.
+    package var absent: Set<SecretName> { Set(failures.filter(\.value.isAbsent).keys) }
+
+    /// One sentence for each secret that has no usable value, ordered by name.
+    package func problems(besides ignored: Set<SecretName> = []) -> [String] {
+        failures.filter { !ignored.contains($0.key) }.sorted { $0.key < $1.key }
+            .map { "secret \($0): \($1.found); \($1.advice)" }
+    }
+}
+
 /// Finds the values of secrets in the environment, in files and in the output of commands.
 package struct SecretResolver: Sendable {
     /// The manifest's folder: relative paths begin there, and commands run there.
     private let folder: String
     private let environment: [String: String]
+    /// The manifest's `secretsFile`, which provides the variables that are not in the environment.
+    private let secretsFile: String?
     private let commandLimit: Duration
     /// For the controller: only regular files are read, and a file system that hangs is given up on.
     private let isUnattended: Bool
@@ -36,9 +54,10 @@ package struct SecretResolver: Sendable {
     static let mostBytes = 64 << 10
 
     package init(
-        folder: String, environment: [String: String], commandLimit: Duration = .seconds(30),
-        isUnattended: Bool = false
+        folder: String, environment: [String: String], secretsFile: String? = nil,
+        commandLimit: Duration = .seconds(30), isUnattended: Bool = false
     ) {
+        self.secretsFile = secretsFile
         self.folder = folder
         self.environment = environment
         self.commandLimit = commandLimit
@@ -66,12 +85,37 @@ package struct SecretResolver: Sendable {
         return try result.get()
     }
 
+    /// Like `resolve`, but a secret without a value is not an error.
+    package func survey(_ sources: [SecretName: SecretSource]) async -> SecretSurvey {
+        await BlockingWork.shared.run { find(sources, in: stored(for: sources)) }
+    }
+
     private func look(
         at sources: [SecretName: SecretSource]
     ) throws(SecretsFailure) -> ResolvedSecrets {
+        let stored = stored(for: sources)
+        if let problem = stored.problem { throw SecretsFailure(problems: [problem]) }
+        let found = find(sources, in: stored)
+        guard found.failures.isEmpty else {
+            throw SecretsFailure(
+                problems: found.problems(), areAbsent: found.absent.count == found.failures.count)
+        }
+        return ResolvedSecrets(secrets: found.secrets, warnings: found.warnings)
+    }
+
+    /// Reads the secrets file, if any of these secrets can come from it.
+    private func stored(for sources: [SecretName: SecretSource]) -> StoredVariables {
+        let isNeeded = sources.values.contains { if case .environment = $0 { true } else { false } }
+        return StoredVariables(
+            path: isNeeded ? secretsFile : nil, in: folder, allowsPipes: !isUnattended)
+    }
+
+    private func find(
+        _ sources: [SecretName: SecretSource], in stored: StoredVariables
+    ) -> SecretSurvey {
         var values: [SecretName: Secret] = [:]
-        var warnings: [String] = []
-        var failure = SecretsFailure(problems: [], areAbsent: true)
+        var warnings = stored.warning.map { [$0] } ?? []
+        var failures: [SecretName: SourceProblem] = [:]
         let commands = sources.values.compactMap { source -> [String]? in
             if case .command(let arguments) = source { arguments } else { nil }
         }
@@ -81,7 +125,11 @@ package struct SecretResolver: Sendable {
         for (name, source) in sources.sorted(by: { $0.key < $1.key }) {
             let found: Result<[UInt8], SourceProblem>
             switch source {
-            case .environment(let variable): found = read(variable: variable)
+            case .environment(let variable):
+                found = stored.read(variable, overriddenBy: environment[variable])
+                if let warning = stored.conflict(of: variable, with: environment[variable]) {
+                    warnings.append("secret \(name): \(warning)")
+                }
             case .file(let path):
                 let file = SecretFile.read(
                     path, in: folder, limit: Self.mostBytes, allowsPipes: !isUnattended)
@@ -108,12 +156,10 @@ package struct SecretResolver: Sendable {
                             + " line is used as the secret; put only the value in that file")
                 }
             } catch {
-                failure.problems.append("secret \(name): \(error.found); \(error.advice)")
-                if !error.isAbsent { failure.areAbsent = false }
+                failures[name] = error
             }
         }
-        guard failure.problems.isEmpty else { throw failure }
-        return ResolvedSecrets(secrets: Secrets(values), warnings: warnings)
+        return SecretSurvey(secrets: Secrets(values), warnings: warnings, failures: failures)
     }
 
     /// Everybody may read one.
@@ -132,16 +178,6 @@ package struct SecretResolver: Sendable {
             && parts[0].allSatisfy {
                 $0.isASCII && ($0.isUppercase || $0.isNumber || $0 == "_")
             }
-    }
-
-    private func read(variable: String) -> Result<[UInt8], SourceProblem> {
-        guard let text = environment[variable] else {
-            return .failure(
-                SourceProblem(
-                    found: "the environment variable \(variable) is not set",
-                    advice: "export it before running matriarch", isAbsent: true))
-        }
-        return .success(Array(text.utf8))
     }
 
     /// One trailing newline is dropped of what files and commands give.

@@ -98,7 +98,8 @@ final class ApplyDisplay: OperationUser {
             guard let running = running.withLock({ $0.take() }) else { return }
             running.progress.end()
             Console.write(
-                ReportText.render(report, names: running.names, style: style), to: stream)
+                ReportText.render(report, names: running.names, style: style, for: goal), to: stream
+            )
         case .notRecorded(let node):
             Console.complain(["warning: the history on \(node) could not be written"])
         }

@@ -51,9 +51,15 @@ extension OperationOptions {
                 let accepted = consent.accepted.union(goal.accepts)
                 let planning = session.reading.planning(
                     desired, secrets, for: goal, options: PlanOptions(accepting: accepted))
-                let display = ApplyDisplay(name, for: goal, color: color, typed: manifest.typed) {
+                let display = ApplyDisplay(
+                    name, for: goal, accepted: consent.accepted, color: color, typed: manifest.typed
+                ) {
                     if isDryRun { return nil }
-                    try consent.ask(about: [name])
+                    if goal.isRemoval {
+                        try consent.ask(toDestroy: name)
+                    } else {
+                        try consent.ask(about: [name])
+                    }
                     return try consent.order(consent.agreement, accepting: goal.accepts, entry)
                 }
                 try await session.engine(planning, for: display).run(accepting: accepted)

@@ -12,6 +12,9 @@ struct ManifestFiles {
         var digest: String
         /// What the check of its file warned of; for the first cluster of a file.
         var warnings: [String] = []
+        /// The path and the contents of its file.
+        var file = ""
+        var bytes: [UInt8] = []
     }
 
     private(set) var entries: [Entry] = []
@@ -51,7 +54,8 @@ struct ManifestFiles {
                     Entry(
                         desired: desired.resolved(in: folder, readsFiles: followsLinks),
                         folder: folder,
-                        digest: Digest.sha256(bytes).hexadecimal, warnings: warnings))
+                        digest: Digest.sha256(bytes).hexadecimal, warnings: warnings, file: path,
+                        bytes: bytes))
             }
         }
     }

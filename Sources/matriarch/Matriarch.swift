@@ -58,8 +58,8 @@ struct Matriarch: AsyncParsableCommand {
             CommandGroup(
                 name: "Setup",
                 subcommands: [
-                    InitCommand.self, ImportCommand.self, PrepareCommand.self,
-                    CACommand.self,
+                    InitCommand.self, ImportCommand.self, PrepareCommand.self, SecretsCommand.self,
+                    ConnectCommand.self, CACommand.self, DestroyCommand.self,
                 ]),
             CommandGroup(
                 name: "Backup and recovery",
@@ -72,7 +72,7 @@ struct Matriarch: AsyncParsableCommand {
                 subcommands: [
                     PsqlCommand.self, RunCommand.self, SwitchoverCommand.self, RestartCommand.self,
                     MaintainCommand.self, PauseCommand.self, ResumeCommand.self, StopCommand.self,
-                    StartCommand.self,
+                    StartCommand.self, RenewCommand.self,
                 ]),
             CommandGroup(
                 name: "Troubleshooting",

@@ -20,13 +20,16 @@ struct ManifestOptions: ParsableArguments {
     var cluster: String?
 
     /// The clusters to work on; warnings have been told.
-    func clusters(followsLinks: Bool = true) throws(Failure) -> [ManifestFiles.Entry] {
+    /// - Parameter skipsInvalid: returns the valid clusters even if others have errors.
+    func clusters(followsLinks: Bool = true, skipsInvalid: Bool = false) throws(Failure)
+        -> [ManifestFiles.Entry]
+    {
         if named == nil { try PresentManifest.check() }
         let files = try ManifestFiles([manifest], followsLinks: followsLinks)
         for problem in ShownOnce.inThisCommand.new(files.problems.map(\.description)) {
             Console.write("\(problem.safeForTerminal)\n", to: .errors)
         }
-        guard files.errors.isEmpty else {
+        guard files.errors.isEmpty || skipsInvalid else {
             throw Failure("the manifest has \(plural(files.errors.count, "error"))")
         }
         if followsLinks {
@@ -96,6 +99,15 @@ struct ConsentOptions: ParsableArguments {
         try Console.confirm(
             "Apply this plan to \(names)? Type yes to apply it: ".safeForTerminal,
             advice: "Use --yes to apply without confirmation", orElse: "not applied")
+    }
+
+    /// Asks for the cluster's name, so that a habitual yes cannot destroy the wrong cluster.
+    func ask(toDestroy cluster: ClusterName) throws(Failure) {
+        if yes { return }
+        let data = accepted.contains(.dataLoss) ? " and delete its data" : ""
+        try Console.confirm(
+            "Destroy \(cluster)\(data)? Type the cluster's name to confirm: ", by: cluster.rawValue,
+            advice: "Use --yes to destroy it without confirmation", orElse: "not destroyed")
     }
 
     func order(

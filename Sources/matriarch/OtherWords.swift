@@ -8,7 +8,7 @@ enum OtherWords {
         if let other = counterparts[word] { return "the equivalent is matriarch \(other)" }
         if endings.contains(word) {
             return "to stop a cluster, use matriarch stop, which deletes nothing. To remove one,"
-                + " see docs/runbook.md"
+                + " use matriarch destroy"
         }
         let harmless = commands.filter { !stopping.contains($0) }
         return Suggestion.nearest(to: word, in: harmless).map { "did you mean \($0)?" }
@@ -25,10 +25,10 @@ enum OtherWords {
         "top": "status --detailed", "topology": "status", "up": "apply",
     ]
 
-    private static let endings: Set = ["delete", "destroy", "down", "kill", "remove", "rm"]
+    private static let endings: Set = ["delete", "down", "kill", "remove", "rm", "uninstall"]
 
     private static let stopping: Set = [
-        "maintain", "rebuild", "recover", "restart", "restore", "stop",
+        "destroy", "maintain", "rebuild", "recover", "restart", "restore", "stop",
     ]
 
     /// - Parameters:

@@ -18,10 +18,23 @@ extension OperationOptions {
         guard !look.plan.steps.isEmpty, let secrets = await secretsOfAuthority(of: entry) else {
             return true
         }
+        // An expired certificate that cannot be renewed still blocks its server's start.
+        try await renew(in: entry, with: secrets, on: nodes, evenInMaintenance: true)
+        if isDryRun { Console.write("The start can only be planned after this renewal.\n") }
+        return !isDryRun
+    }
+
+    /// Renews the certificates that are due. A failed step ends its run, so each of these servers is then tried
+    /// separately: one broken server must not keep the others from getting their certificates.
+    func renew(
+        in entry: ManifestFiles.Entry, with secrets: Secrets, on nodes: [NodeName],
+        evenInMaintenance: Bool = false
+    ) async throws {
+        let included = evenInMaintenance ? Set(nodes) : []
         func renew(only node: NodeName?) async throws -> Bool {
             do {
                 try await reach(in: entry, with: secrets) { _, _ in
-                    .certificatesRenewed(including: Set(nodes), only: node)
+                    .certificatesRenewed(including: included, only: node)
                 }
                 return true
             } catch let failure as Failure where failure.isFailedStep {
@@ -31,21 +44,17 @@ extension OperationOptions {
                 return false
             }
         }
-        // One broken server must not keep the others from starting. An expired certificate still blocks its start.
         if try await !renew(only: nil) {
             for node in nodes { _ = try await renew(only: node) }
         }
-        if isDryRun { Console.write("The start can only be planned after this renewal.\n") }
-        return !isDryRun
     }
 
     /// - Returns: `nil`, after a warning, if they are not available or make no CA.
     private func secretsOfAuthority(of entry: ManifestFiles.Entry) async -> Secrets? {
-        let resolver = SecretResolver(
-            folder: entry.folder, environment: SSHUser.current().facts.environment)
         let problems: [String]
         do {
-            let secrets = try await resolver.resolve(entry.desired.secretsOfAuthority).secrets
+            let secrets = try await entry.resolver().resolve(entry.desired.secretsOfAuthority)
+                .secrets
             _ = try Authority(of: entry.desired, secrets)
             return secrets
         } catch {

@@ -2,6 +2,48 @@ import Adapters
 import Core
 
 extension ManifestFiles.Entry {
+    /// A path from the manifest, as seen from the current directory.
+    func path(_ written: String) -> String {
+        written.hasPrefix("/") || folder == "." ? written : "\(folder)/\(written)"
+    }
+
+    /// What reads this cluster's secrets.
+    /// - Parameter isUnattended: reads only regular files, and gives up on a file system that hangs.
+    func resolver(
+        environment: [String: String] = SSHUser.current().facts.environment,
+        isUnattended: Bool = false
+    ) -> SecretResolver {
+        SecretResolver(
+            folder: folder, environment: environment, secretsFile: desired.secretsFile,
+            isUnattended: isUnattended)
+    }
+
+    /// The values of only these secrets.
+    func secrets(_ sources: [SecretName: SecretSource]) async throws(Failure) -> Secrets {
+        do throws(SecretsFailure) {
+            let resolved = try await resolver().resolve(sources)
+            Console.warn(resolved.warnings)
+            return resolved.secrets
+        } catch {
+            throw Failure(error.problems.map { "\(desired.name): \($0)".safeForTerminal })
+        }
+    }
+
+    /// Warnings about those of Supabase's API keys that are available. The manifest may not have been reviewed, so
+    /// no command is run.
+    func apiKeyWarnings() async -> [Problem] {
+        guard desired.hasSupabase else { return [] }
+        let names = SupabaseKey.allCases.map(\.secret) + [SupabaseKey.signingSecret]
+        let sources = desired.secrets.filter { name, source in
+            if case .command = source { false } else { names.contains(name) }
+        }
+        let secrets = await resolver(isUnattended: true).survey(sources).secrets
+        return SupabaseKey.warnings(about: secrets, at: Moment.seconds).sorted { $0.key < $1.key }
+            .map {
+                ManifestDecoder.warning($1, atSecret: $0, of: desired.name, in: bytes, file: file)
+            }
+    }
+
     /// The values of the secrets that a plan needs, checked. They stay in memory.
     func secrets() async throws(Failure) -> Secrets {
         do throws(SecretsFailure) {
@@ -14,12 +56,13 @@ extension ManifestFiles.Entry {
     /// The same, with problems that do not name the cluster.
     /// - Parameter isUnattended: for the controller, which reads only regular files and prints no warnings.
     func resolveSecrets(isUnattended: Bool) async throws(SecretsFailure) -> Secrets {
-        let resolver = SecretResolver(
-            folder: folder, environment: SSHUser.current().facts.environment,
-            isUnattended: isUnattended)
-        let resolved = try await resolver.resolve(desired.neededSecrets)
-        let warnings =
+        let resolved = try await resolver(isUnattended: isUnattended).resolve(desired.neededSecrets)
+        var warnings =
             resolved.warnings + RuntimeChecks.warnings(about: resolved.secrets, for: desired)
+        if desired.hasSupabase {
+            warnings += SupabaseKey.warnings(about: resolved.secrets, at: Moment.seconds).values
+                .sorted()
+        }
         if !isUnattended { Console.warn(warnings) }
         let problems = RuntimeChecks.problems(of: resolved.secrets, for: desired)
         guard problems.isEmpty else { throw SecretsFailure(problems: problems) }

@@ -42,6 +42,41 @@ final class SecretResolverTests {
         }
     }
 
+    @Test("the secrets file provides the variables that the environment lacks")
+    func secretsFile() async throws {
+        func resolver(_ environment: [String: String]) -> SecretResolver {
+            SecretResolver(folder: folder, environment: environment, secretsFile: "shop.env")
+        }
+        func problem(_ variable: String) async -> String? {
+            await #expect(throws: SecretsFailure.self) {
+                try await resolver([:]).resolve(["a": .environment(variable)])
+            }?.description
+        }
+        // CI has the variables and no file.
+        #expect(try await resolver(["A": "ci"]).resolve(["a": .environment("A")]).warnings == [])
+        #expect(
+            await problem("A")
+                == "secret a: the environment variable A is not set, and there is no file shop.env;"
+                + " restore that file from your backup, or export the variable")
+        try write("shop.env", Array("A=stored\nB=stored\nC=\n".utf8))
+        let resolved = try await resolver(["B": "exported"])
+            .resolve(["a": .environment("A"), "b": .environment("B")])
+        #expect(resolved.secrets == Secrets(["a": Secret("stored"), "b": Secret("exported")]))
+        #expect(
+            resolved.warnings == [
+                "secret b: the environment variable B overrides a different value in shop.env; to use"
+                    + " the file's value, run unset B"
+            ])
+        #expect(
+            await problem("C")
+                == "secret a: C is empty in shop.env; enter its value, or remove the line and run"
+                + " matriarch secrets")
+        #expect(
+            await problem("D")
+                == "secret a: D is set neither in the environment nor in shop.env; if the secret is new,"
+                + " generate it with matriarch secrets")
+    }
+
     @Test("the controller refuses a pipe and a device instead of waiting for them")
     func notRegular() async throws {
         let made = unsafe mkfifo("\(folder)/pipe", 0o600)

@@ -217,7 +217,7 @@ import Testing
     // MARK: - New clusters
 
     private func new(
-        _ count: Int, in network: String = "203.0.113",
+        _ count: Int, in network: String = "203.0.113", features: NewFeatures = NewFeatures(),
         edit: (inout ObservedNode) -> Void = { _ in }
     ) throws(NewManifest.NotEmpty) -> NewManifest {
         let nodes = (1...count).compactMap { Node(login: "root@\(network).\($0)") }
@@ -243,7 +243,8 @@ import Testing
                     """.utf8))
         }
         return try NewManifest(
-            "shop", on: known, ClusterSearch.Sight(observed: observed, facts: facts))
+            "shop", on: known, ClusterSearch.Sight(observed: observed, facts: facts),
+            features: features)
     }
 
     @Test("a manifest for new servers must be short, and plan a whole cluster", arguments: 1...5)
@@ -262,8 +263,36 @@ import Testing
         ).plan
         #expect(plan.blockers == [])
         #expect(plan.steps.contains { $0.id.rawValue.hasPrefix("bootstrap:") })
-        #expect(manifest.text.split(separator: "\n").count < 45, "\(manifest.text)")
+        #expect(manifest.text.split(separator: "\n").count < 55, "\(manifest.text)")
         #expect(manifest.notes.contains { $0.contains("runs postgres outside Docker") })
+    }
+
+    @Test("every combination of init's features needs no edit", arguments: 0..<32)
+    func features(_ bits: Int) throws {
+        var features = NewFeatures()
+        (features.hasPooler, features.hasSupabase) = (bits & 1 != 0, bits & 2 != 0)
+        features.clients = bits & 4 != 0 ? ["10.0.1.0/24"] : []
+        features.storage = bits & 8 != 0 ? NewFeatures.Storage(url: "s3://shop-backups/prod/") : nil
+        features.dnsName = bits & 16 != 0 ? "db.shop.example" : nil
+        let text = try new(3, features: features).text
+        let decoded = ManifestDecoder.decode(Array(text.utf8), file: "cluster.yaml")
+        #expect(decoded.problems.map(\.description) == [])
+        let desired = try #require(decoded.clusters.first)
+        #expect((desired.pooler != nil, desired.hasSupabase) == (bits & 1 != 0, bits & 2 != 0))
+        #expect((desired.components[Firewall.self] != nil) == (bits & 4 != 0))
+        #expect(desired.components[Backups.self]?.store.path == (bits & 8 != 0 ? "prod" : nil))
+        #expect(desired.dnsName == features.dnsName)
+        #expect(try ClientConnection(to: desired).role == "app")
+        // Only the S3 credentials come from elsewhere.
+        let external = Set(desired.secrets.keys).subtracting(desired.secretRecipes.keys)
+        #expect(external == (bits & 8 != 0 ? ["backup-access-key", "backup-secret-key"] : []))
+        // An apply renews after two thirds of the lifetime, so a third is the least that it leaves.
+        #expect(try #require(desired.tls).lifetime / 3 > .days(366))
+        let plan = try Planner.propose(
+            desired: desired, secrets: RoundTripTests.secrets(of: desired),
+            observed: Observed(empty: desired.nodes)
+        ).plan
+        #expect(plan.blockers == [] && plan.hazards == [])
     }
 
     @Test("the pooler that a new manifest offers must work once it is no comment any more")

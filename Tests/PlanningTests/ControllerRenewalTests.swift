@@ -100,7 +100,7 @@ struct ControllerRenewalTests {
             #expect(
                 try renewal(watched, "apply: \(apply)").warning(nil, failure: nil)
                     == Self.expiry
-                    + "This controller does not renew it, because \(cause). Run matriarch apply before writes fail."
+                    + "This controller does not renew it, because \(cause). Run matriarch renew before writes fail."
             )
         }
         #expect(try renewal(cluster(day: 59), "apply: never").warning(nil, failure: nil) == nil)

@@ -92,8 +92,8 @@ struct ProgramTests {
             ("top", "the equivalent is matriarch status --detailed"),
             (
                 "down",
-                "to stop a cluster, use matriarch stop, which deletes nothing. To remove one, see"
-                    + " docs/runbook.md"
+                "to stop a cluster, use matriarch stop, which deletes nothing. To remove one, use"
+                    + " matriarch destroy"
             ),
         ])
     func otherTools(word: String, advice: String) throws {

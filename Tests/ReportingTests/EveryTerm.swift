@@ -30,6 +30,11 @@ extension Scenario {
                 isRenewal: true)),
         .task(LoadFirewall(node: "hil-1")),
         .task(
+            RemoveContainer(
+                address: ContainerAddress("etcd-1", on: "hil-1"), id: "c", grace: 10,
+                deletesAnonymousVolumes: false)),
+        .task(RemoveRemnant(kind: .volume, node: "hil-1", names: ["crm_etcd-1"])),
+        .task(
             GiveRoles(
                 changes: [RoleChange("web", .init(), seen: nil, mark: nil)].compactMap(\.self))),
         .task(GiveDatabase(name: "shop", isNew: true)), .task(DropDatabase(name: "shop")),

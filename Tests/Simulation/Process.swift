@@ -189,7 +189,7 @@ struct Process: Sendable {
             await time.sleep(for: last.took)
             observed = last.observed.later(by: (began - last.at).components.seconds)
         } else {
-            observed = await observer.observe()
+            observed = await observer.observe(goal.isRemoval ? goal.needs : [])
             if let sight, sight == controller.sight() {
                 let seen = LastLook.Seen(
                     observed: observed, sight: sight, at: began, took: time.now - began)

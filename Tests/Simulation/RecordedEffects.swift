@@ -99,6 +99,13 @@ struct RecordedEffects: EffectSource {
         case .task(let any) where any.task is DropPoolerRole:
             let notes = [(any.task as? DropPoolerRole)?.note(blueprint)].compactMap(\.self)
             return command.summary.hasPrefix("write ") ? writing(notes, on: node) : .nothing
+        case .task(let any) where any.task is RemoveContainer:
+            return (any.task as? RemoveContainer).map { .destroy($0.address, id: $0.id) }
+        case .task(let any) where any.task is RemoveRemnant:
+            let name = (any.task as? RemoveRemnant)?.names[0] ?? ""
+            let prefix = "\(blueprint.topology.desired.project.name)_"
+            return name.hasPrefix(prefix)
+                ? .deleteVolume(String(name.dropFirst(prefix.count))) : .removeDirectory
         case .task(let any) where any.task is MakeBackup: return .backUp
         case .task(let any) where any.task is BeginMaintenance:
             let file = Self.file(command.script.input)

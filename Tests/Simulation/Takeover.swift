@@ -145,7 +145,9 @@ private struct Judgement {
             case .remove(let address, _, volume: nil)
             where mayGo(MemberName(address.service.rawValue), deed):
                 return nil
-            case .removeFiles, .up, .stop, .restart, .remove: return what
+            case .removeFiles, .up, .stop, .restart, .remove, .destroy, .deleteVolume,
+                .removeDirectory:
+                return what
             }
         }
     }

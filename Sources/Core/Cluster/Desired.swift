@@ -11,6 +11,10 @@ package struct Desired: Hashable, Sendable {
     /// Supabase and other services, in the manifest's order.
     package var services: [Service] = []
     package var rollout: Rollout = Rollout()
+    /// The file with the values of `env` secrets that are not in the environment, relative to the manifest.
+    package var secretsFile: String?
+    /// One host name for all servers that accept clients.
+    package var dnsName: String?
 
     /// Those that a plan needs the values of.
     package var neededSecrets: [SecretName: SecretSource] {

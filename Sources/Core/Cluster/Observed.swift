@@ -29,6 +29,8 @@ package struct Observed: Equatable, Sendable, Codable {
     package var applies: [NodeName: String]?
     /// Asked for `prepare` alone; in no saved observation.
     package var setup: [NodeName: Reading<ServerSetup.Answer>]?
+    /// Asked only for `destroy`, and not part of a saved observation.
+    package var remnants: [NodeName: Reading<Remnants>]?
     /// The key that each server showed; in no saved observation.
     package var hostKeys: [NodeName: String]?
     /// What registries tell each server of the images that it lacks; in no saved observation.

@@ -78,7 +78,10 @@ package struct Engine: Sendable {
         await append(record, to: lock.nodes)
         let report = await run(current, under: lock)
         record.ending = ApplyRecord.Ending(report, at: timestamp())
-        await append(record, to: lock.nodes)
+        // A completed destroy has removed the history, and must not create it again.
+        if !session.goal.isRemoval || report.outcome != .completed {
+            await append(record, to: lock.nodes)
+        }
         user.tell(.ended(report, record))
         switch report.outcome {
         case .completed, .nothingToDo:

@@ -145,6 +145,7 @@ extension Observed {
             case .history, .terms: history = fresh.history
             case .applies: applies = fresh.applies
             case .setup: setup = fresh.setup
+            case .remnants: remnants = fresh.remnants
             case .digest: digests = fresh.digests
             case .catalog: catalog = fresh.catalog
             case .component(let address):

@@ -15,7 +15,7 @@ package struct NewManifest: Sendable {
     package static func questions(_ sight: ClusterSearch.Sight) -> [String: Question<String>] {
         let nodes = sight.observed.nodes.filter { $0.value.value?.dockerVersion != nil }
         guard let node = nodes.keys.min() else { return [:] }
-        return [images.etcd, images.postgres, images.haproxy].reduce(into: [:]) {
+        return [images.etcd, images.postgres, images.haproxy, images.pooler].reduce(into: [:]) {
             $0[$1] = ImageReference($1).digest(on: node)
         }
     }
@@ -26,17 +26,22 @@ package struct NewManifest: Sendable {
     ///   - sight: a look that found no compose project.
     package init(
         _ name: String, on known: Desired, _ sight: ClusterSearch.Sight,
-        digests: [String: String] = [:]
+        digests: [String: String] = [:], features: NewFeatures = NewFeatures()
     ) throws(NotEmpty) {
         var draft = NewDraft(name, on: known, sight)
+        draft.features = features
         draft.digests = digests
         draft.look()
         guard draft.problems.isEmpty else { throw NotEmpty(problems: draft.problems) }
-        var tree = draft.tree()
-        let wrong = tree.settle().map(\.message)
+        let tree = draft.tree()
+        let desired = tree.desired
+        text =
+            tree.text + draft.offeredPooler(beside: desired.haproxy)
+            + features.supabase(at: desired.gatewayURL)
+        let wrong = ManifestDecoder.decode(Array(text.utf8), file: "manifest").problems
+            .filter { $0.severity == .error }.map(\.message)
         guard wrong.isEmpty else { throw NotEmpty(problems: wrong) }
-        (text, notes) = (tree.text + draft.pooler(beside: tree.desired.haproxy), draft.notes)
-        lacksDocker = draft.lacksDocker
+        (notes, lacksDocker) = (draft.notes, draft.lacksDocker)
     }
 
     /// Why no new cluster can be there: a sentence each.
@@ -53,6 +58,7 @@ private struct NewDraft {
     var notes: [String] = []
     var digests: [String: String] = [:]
     var lacksDocker = false
+    var features = NewFeatures()
     private var taken: Set<UInt16> = []
     private var addresses: [NodeName: String] = [:]
 
@@ -85,7 +91,11 @@ private struct NewDraft {
             let idle = nodes.dropFirst(3).map(\.address).joined(separator: ", ")
             notes.append("nothing runs on \(idle) until you increase postgres.replicas")
         }
-        if !hasTLS {
+        if !hasTLS, features.hasSupabase || features.firewall != nil {
+            problems.append(
+                "\(features.hasSupabase ? "--supabase" : "--firewall") requires root on the servers."
+                    + " Log in as root, or add --sudo")
+        } else if !hasTLS {
             notes.append(
                 "TLS is not enabled, because it requires root. To enable it, run matriarch init with --sudo"
             )
@@ -165,18 +175,71 @@ private struct NewDraft {
         .init("image", name + (digests[name].map { "@\($0)" } ?? ""))
     }
 
-    /// As a comment: not every application can go through it.
-    func pooler(beside proxy: HAProxy?) -> String {
-        guard let proxy, nodes.count > 1 else { return "" }
+    private func pooler(on nodes: [String]) -> ManifestTree.Field {
         let fields = [
-            ManifestTree.Field("image", NewManifest.images.pooler),
-            .init(key: "nodes", value: .words(proxy.nodes.map(\.rawValue))),
+            image(NewManifest.images.pooler), .init(key: "nodes", value: .words(nodes)),
             ports([("write", 6432), ("read", 6433)]),
         ]
-        let block = ManifestTree(fields: [.init("pooler", fields.compactMap(\.self))]).text
+        return .init("pooler", fields.compactMap(\.self))
+    }
+
+    /// The pooler as a comment, if it was not asked for: not every application can go through it.
+    func offeredPooler(beside proxy: HAProxy?) -> String {
+        guard let proxy, nodes.count > 1, !features.hasPooler else { return "" }
+        let block = ManifestTree(fields: [pooler(on: proxy.nodes.map(\.rawValue))]).text
         return
             "\n# With PgBouncer, no transactions fail during a switchover. See docs/applications.md.\n"
             + block.split(separator: "\n").map { "# \($0)\n" }.joined()
+    }
+
+    private var secrets: [ManifestTree.Field] {
+        var secrets = [
+            (name: "superuser", variable: "SUPERUSER_PASSWORD"),
+            (name: "replication", variable: "REPLICATION_PASSWORD"),
+            (name: "patroni", variable: "PATRONI_PASSWORD"),
+            (name: "app", variable: "APP_PASSWORD"),
+        ]
+        if hasTLS { secrets.append(("authority", "AUTHORITY_SECRET")) }
+        return (secrets + features.secrets).map {
+            .init($0.name, line: [.init("env", $0.variable)])
+        }
+    }
+
+    private var postgres: ManifestTree.Field {
+        let database = TextRule.databaseName.isMet(by: name) ? name : "app"
+        let password = ManifestTree.Field("password", line: [.init("secret", "app")])
+        let parameters = ManifestTree.Field("parameters", line: [.init("wal_level", "logical")])
+        let fields: [ManifestTree.Field?] = [
+            image(NewManifest.images.postgres), .init("database", database),
+            .init("replicas", min(nodes.count, 3) - 1),
+            ports([("postgres", 5433), ("patroni", 8008)]),
+            .init("databases", [.init(database, line: [.init("owner", "app")])]),
+            .init("roles", [.init("app", line: [password])]),
+            features.hasSupabase
+                ? .init("configuration", [.init("postgresql", [parameters])]) : nil,
+        ]
+        return .init("postgres", fields.compactMap(\.self))
+    }
+
+    private func haproxy(on nodes: [String]) -> ManifestTree.Field {
+        var usual: [(key: String, port: UInt16)] = [
+            ("write", 5000), ("read", 5001), ("stats", 7000),
+        ]
+        var declared: ManifestTree.Field?
+        if features.hasSupabase {
+            usual.append(("gateway", 8443))
+            declared = .init("ports", line: [.init("gateway", 8443)])
+        }
+        let fields = [
+            image(NewManifest.images.haproxy), .init(key: "nodes", value: .words(nodes)),
+            ports(usual) ?? declared,
+        ]
+        return .init("haproxy", fields.compactMap(\.self))
+    }
+
+    /// A renewal is due after two thirds of the lifetime, so more than a year is left after every apply.
+    private var tls: ManifestTree.Field? {
+        hasTLS ? .init("tls", [.init("ca", "managed"), .init("lifetime", "5 years")]) : nil
     }
 
     func tree() -> ManifestTree {
@@ -197,35 +260,24 @@ private struct NewDraft {
                     + (names.count > 1 ? [etcdPorts] : [])
                     .compactMap(\.self))
         }
-        var postgres: [ManifestTree.Field] = [
-            image(NewManifest.images.postgres),
-            .init("database", TextRule.databaseName.isMet(by: name) ? name : "app"),
-            .init("replicas", min(names.count, 3) - 1),
-        ]
-        postgres += [ports([("postgres", 5433), ("patroni", 8008)])].compactMap(\.self)
         let proxies = names.prefix(3).map(\.rawValue)
-        return ManifestTree(
-            fields: [
-                .init("apiVersion", "matriarch/v1"), .init("kind", "Cluster"), .init("name", name),
-                .init("nodes", servers.map(ManifestDraft.node)),
-                .init(
-                    "secrets",
-                    [
-                        .init("superuser", line: [.init("env", "SUPERUSER_PASSWORD")]),
-                        .init("replication", line: [.init("env", "REPLICATION_PASSWORD")]),
-                        .init("patroni", line: [.init("env", "PATRONI_PASSWORD")]),
-                    ]
-                        + (hasTLS
-                            ? [.init("authority", line: [.init("env", "AUTHORITY_SECRET")])] : [])),
-                .init("etcd", [image(NewManifest.images.etcd), .init("members", etcd)]),
-                .init("postgres", postgres),
-                .init(
-                    "haproxy",
-                    [
-                        image(NewManifest.images.haproxy),
-                        .init(key: "nodes", value: .words(proxies)),
-                        ports([("write", 5000), ("read", 5001), ("stats", 7000)]),
-                    ].compactMap(\.self)),
-            ] + (hasTLS ? [.init("tls", line: [.init("ca", "managed")])] : []))
+        let fields: [ManifestTree.Field?] = [
+            .init("apiVersion", "matriarch/v1"), .init("kind", "Cluster"), .init("name", name),
+            features.dnsName.map { .init("dnsName", $0) },
+            .init("secretsFile", "\(name).secrets.env"),
+            .init("nodes", servers.map(ManifestDraft.node)), .init("secrets", secrets),
+            .init("etcd", [image(NewManifest.images.etcd), .init("members", etcd)]),
+            postgres, haproxy(on: proxies), features.hasPooler ? pooler(on: proxies) : nil, tls,
+            features.firewall, features.backups,
+        ]
+        return ManifestTree(fields: fields.compactMap(\.self))
+    }
+}
+
+extension Desired {
+    /// Where HAProxy serves Supabase's gateway, which runs on HAProxy's first server.
+    fileprivate var gatewayURL: String {
+        let host = haproxy?.nodes.first.flatMap(node)?.advertisedAddress ?? "localhost"
+        return "https://\(host.bracketed):\(haproxy?.gatewayPort ?? 443)"
     }
 }

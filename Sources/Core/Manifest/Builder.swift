@@ -23,7 +23,8 @@ struct Builder {
             nodes: root["nodes"].entries.map { node($0.key, $0.view) },
             secrets: secrets(of: components),
             etcd: etcd(root["etcd"]), postgres: postgres, components: components,
-            services: supabase() + services(), rollout: rollout(root["rollout"]))
+            services: supabase() + services(), rollout: rollout(root["rollout"]),
+            secretsFile: root["secretsFile"].text, dnsName: root["dnsName"].text)
     }
 
     private func node(_ name: String, _ view: View) -> Node {

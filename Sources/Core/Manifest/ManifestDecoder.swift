@@ -52,6 +52,17 @@ package enum ManifestDecoder {
         return Decoded(clusters: clusters, problems: sorted(problems), claims: claims)
     }
 
+    /// A warning at the line that declares one of a cluster's secrets.
+    package static func warning(
+        _ text: String, atSecret name: SecretName, of cluster: ClusterName, in bytes: [UInt8],
+        file: String
+    ) -> Problem {
+        let root = YAMLStream.parse(bytes).documents.map { View($0, at: $0.mark) }
+            .first { $0["name"].text == cluster.rawValue }
+        let mark = root?["secrets"][name.rawValue].keyMark ?? .start
+        return Problem(file, mark, text, severity: .warning)
+    }
+
     /// Some clusters have a role for each of their customers.
     private static func excess(of document: YAMLNode, in file: String) -> Problem? {
         let root = View(document, at: document.mark)

@@ -20,6 +20,14 @@ enum ManifestShape {
                     "nodes", .map(keys: .name, values: .object(node), atLeast: 1), isRequired: true,
                     "The servers, by name."),
                 Key(
+                    "dnsName", .text(.dnsName),
+                    "One host name for all servers that accept clients. It is added to the certificates and used in connection strings. You create the DNS records."
+                ),
+                Key(
+                    "secretsFile", .text(.word),
+                    "A file of NAME=value lines, relative to the manifest. It provides the variables of env secrets that are not set in the environment."
+                ),
+                Key(
                     "secrets", .map(keys: .secretName, values: .object(secret), atLeast: 0),
                     "The source of each secret, by name. The manifest never contains the values."),
                 Key(
@@ -83,7 +91,9 @@ enum ManifestShape {
 
     static let secret = ObjectShape(
         keys: [
-            Key("env", .text(.secretVariable), "The environment variable that holds the value."),
+            Key(
+                "env", .text(.secretVariable),
+                "The variable that holds the value, in the environment or in secretsFile."),
             Key("file", .text(.word), "The file that holds the value, relative to the manifest."),
             Key(
                 "command", .list(of: .text(.argument), atLeast: 1),

@@ -26,7 +26,8 @@ extension Observer {
                     complete.insert(.node(member.node))
                 }
             case .configuration, .history, .terms, .applies, .node, .activity, .vitals,
-                .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup, .digest:
+                .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup, .digest,
+                .remnants:
                 break
             }
         }

@@ -77,6 +77,10 @@ package struct Observer: ReadingSource {
             await findLostEtcd(on: probed, &result.nodes)
         }
         for case .setup(let setup) in parts { await ask(setup, &result) }
+        if parts.contains(.remnants) {
+            let reached = desired.nodes.map(\.name).filter { result.nodes[$0]?.value != nil }
+            result.remnants = await nodes.ask(reached) { Remnants.question(on: $0, of: desired) }
+        }
         let servers = result.nodes
         let answers = said
         async let told = askComponents(parts, on: servers, answers)

@@ -32,7 +32,10 @@ package enum Goal: Hashable, Sendable {
     /// Servers in maintenance are left alone, except those named. It needs no secret but the CA's.
     /// With `only`, no other server is renewed.
     case certificatesRenewed(including: Set<NodeName> = [], only: NodeName? = nil)
+    /// Nothing that Matriarch created for the cluster is left on the servers, except images and kept data.
+    case destroyed(Removal)
 
+    package var isRemoval: Bool { if case .destroyed = self { true } else { false } }
     var isRenewal: Bool { if case .certificatesRenewed = self { true } else { false } }
 
     /// The servers in maintenance that its plan leaves alone.
@@ -50,6 +53,7 @@ package enum Goal: Hashable, Sendable {
         switch self {
         case .manifest: [.catalog]
         case .prepared(let setup): [.setup(setup)]
+        case .destroyed: [.remnants]
         default: []
         }
     }
@@ -57,7 +61,7 @@ package enum Goal: Hashable, Sendable {
     /// What whoever asks for it accepts by that.
     package var accepts: Set<Hazard> {
         switch self {
-        case .stopped, .recovered, .restored: [.outage]
+        case .stopped, .recovered, .restored, .destroyed: [.outage]
         case .manifest, .leader, .successor, .restarted, .rebuilt, .paused, .inMaintenance,
             .working,
             .etcdFounded, .prepared, .certificatesRenewed:

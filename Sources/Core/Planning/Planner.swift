@@ -57,9 +57,11 @@ package enum Planner {
             draft.leaveForLater { [.writePause, .outage].contains($0.disruption) }
         }
         if let isLeftOut = options.leavesOut { draft.leaveForLater(isLeftOut) }
-        draft.tellOfServicesAway()
-        AdviceStage(draft).addSwitchover()
-        Collation.tell(draft)
+        if !goal.isRemoval {
+            draft.tellOfServicesAway()
+            AdviceStage(draft).addSwitchover()
+            Collation.tell(draft)
+        }
         // Whatever else is asked for compares none.
         if secrets == nil, goal == .manifest {
             draft.notes.append(.withoutSecrets(notCompared: situation.notCompared))
@@ -73,7 +75,7 @@ package enum Planner {
         let pins = draft.pins()
         let plan = Plan(
             cluster: desired.name, steps: draft.steps, blockers: draft.blockers,
-            notes: draft.notes, concerns: Concerns(draft).find(),
+            notes: draft.notes, concerns: goal.isRemoval ? [] : Concerns(draft).find(),
             isAbsent: goal == .manifest && situation.isFirstStart, pins: pins)
         let redactor = blueprint.secrets.map { Redactor($0) } ?? observed.redactor(besides: secrets)
         return Look(

@@ -88,7 +88,10 @@ extension ProblemCode {
             unable to stop or move that member, and HAProxy would stop routing to it, even if it is the leader.
             """,
         remedy: """
-            Add its server back to `nodes`. Pin the members to the other servers or lower \
+            If the server has just been shut down for good, wait until Patroni forgets the member. This happens \
+            when the member's `ttl` expires, after 30 seconds by default (docs/replace-server.md).
+
+            Otherwise, add the server back to `nodes`. Pin the members to the other servers or lower \
             `postgres.replicas`, and apply to remove the member. Then remove the server from \
             `nodes`.
             """)
@@ -123,8 +126,8 @@ extension ProblemCode {
         remedy: """
             To return to the previous data, run `docker compose stop` in the project directory on \
             every server. Only when all members are down, run `docker compose up -d` on each \
-            server; a member that starts earlier loses the previous data. To keep the current data \
-            instead, remove the `compose.yaml` that the message names.
+            server; a member that starts earlier loses the previous data. If you do not need the previous data, \
+            leave the containers as they are, and remove the `compose.yaml` that the message names.
             """)
 
     static let unknownVolumes = Self(

@@ -86,8 +86,8 @@ extension ProblemCode {
         "preferred-leader-pending", "The switchover to the preferred leader is postponed",
         cause: """
             The member named in `rollout.preferredLeader` is not the leader, and this plan does \
-            not switch over to it. The note gives the reason: too little disk space, a member that \
-            is not streaming, or another member being the synchronous standby.
+            not switch over to it. The note gives the reason: disk space is low, a member is not \
+            streaming, or another member is the synchronous standby.
             """,
         remedy: """
             Fix the problem that the note describes, if any. A later apply then performs the switchover.

@@ -3,9 +3,21 @@ extension ProblemCode {
         title: "HAProxy and server setup",
         codes: [
             .proxyWouldLoseLeader, .proxyPortClosed, .serviceBrieflyUnavailable,
-            .checkHaproxyRouting, .checkPrivatePorts, .setupCheckFailed, .osUnsupported,
+            .checkHaproxyRouting, .checkPrivatePorts, .checkDNSName, .setupCheckFailed,
+            .osUnsupported,
             .rootRequired, .systemdMissing, .dockerSwarmMember,
         ])
+
+    static let checkDNSName = Self(
+        "check-dns-name", "The cluster's DNS name resolves to its servers",
+        cause: """
+            `verify` resolves the manifest's `dnsName` on one of the servers. The name must resolve to every server \
+            that runs the pooler, or HAProxy if there is no pooler, and to no other address. A missing record \
+            reduces redundancy, and an outdated record sends clients to the wrong server.
+            """,
+        remedy: """
+            Print the records with `matriarch connect --format dns`, and update your DNS zone to match them.
+            """)
 
     static let proxyWouldLoseLeader = Self(
         "proxy-would-lose-leader",

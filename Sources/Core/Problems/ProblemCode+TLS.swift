@@ -13,14 +13,14 @@ extension ProblemCode {
     static let certificateExpiring = Self(
         "certificate-expiring", "A certificate expires soon", kinds: [.certificate],
         cause: """
-            A certificate is valid for `tls.lifetime`, 90 days by default. Once two thirds of its lifetime have \
-            passed, every plan includes its renewal, but no such plan has been applied. The status turns yellow \
-            after three quarters of the lifetime and red after nine tenths. Until nine tenths have passed, a \
-            blocker in the plan also delays the renewal.
+            A certificate is valid for `tls.lifetime`, 90 days by default. It is due for renewal after two thirds of \
+            its lifetime, but has not been renewed. The status turns yellow after three quarters of the lifetime. It \
+            turns red after nine tenths, once at most 30 days are left. This code also reports a certificate that \
+            was issued before `tls.lifetime` was raised above 90 days.
             """,
         remedy: """
-            Run `matriarch apply`, which renews the certificate without a restart. Apply at least once a week, or \
-            run a controller (docs/controller.md).
+            Run `matriarch renew`, which renews the certificate without a restart, and schedule that command \
+            (docs/certificates.md). After a change to `tls.lifetime`, run `matriarch apply` instead.
             """)
 
     static let certificateExpired = Self(
@@ -30,8 +30,7 @@ extension ProblemCode {
             server, and logs show `certificate has expired`.
             """,
         remedy: """
-            Run `matriarch apply`. If members are affected, that plan only issues new certificates, so apply a \
-            second time for any other changes.
+            Run `matriarch renew`, which issues new certificates and changes nothing else.
             """)
 
     static let certificateNotYetValid = Self(
@@ -88,8 +87,8 @@ extension ProblemCode {
             not valid yet. The members reject each other, so writes may be failing.
             """,
         remedy: """
-            Run `matriarch apply` to renew the certificates. That apply only issues new certificates, so apply a \
-            second time for any other changes. Do not run `matriarch recover`.
+            Run `matriarch renew`, which issues new certificates and changes nothing else. If a clock is wrong, \
+            correct the clock first.
             """)
 
     static let certificateInMaintenance = Self(
@@ -101,8 +100,8 @@ extension ProblemCode {
             containers cannot be started with an invalid certificate.
             """,
         remedy: """
-            When the maintenance is finished, provide the CA's secret and end the maintenance. This renews the \
-            certificate first:
+            When your work on the server is done, run this command on a machine that has the CA's secret. It \
+            renews the certificate, and then puts the server back into service:
 
                 matriarch maintain cluster.yaml SERVER --done
             """)

@@ -39,7 +39,7 @@ package struct ProblemCode: Hashable, Sendable, CustomStringConvertible {
     /// Every code, in the order of the reference page.
     package static let topics: [Topic] = [
         health, rollout, servers, operations, etcd, routing, settings, roles, pooler, backups, tls,
-        firewall, planNotes, checks, writeChecks,
+        firewall, removal, planNotes, checks, writeChecks,
     ]
 
     private static let byID = Dictionary(topics.flatMap(\.codes).map { ($0.id, $0) }) { first, _ in

@@ -8,6 +8,12 @@ struct ComposeText {
     var hasLogging = false
     var hasStartInterval = false
 
+    /// Whether a compose file that Matriarch wrote is for this cluster and its project.
+    static func isWritten(_ text: String, for desired: Desired) -> Bool {
+        text.holds(" for cluster \(desired.name).\n")
+            && text.holds("\nname: \(quote(desired.project.name))\n")
+    }
+
     func text(of services: [ContainerSpec]) -> String {
         var out = """
             # \(FileSpec.signature) for cluster \(desired.name).

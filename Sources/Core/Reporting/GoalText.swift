@@ -26,7 +26,8 @@ extension Goal {
                 : "no container of \(place) is stopped, but not all of them are running"
         case .stopped: return "\(name) is stopped; to start it: matriarch start"
         case .prepared: return "the servers of \(name) are ready; next: matriarch apply"
-        case .certificatesRenewed: return "no renewable certificate of \(name) is due for renewal"
+        case .certificatesRenewed: return "no certificate of \(name) is waiting to be renewed"
+        case .destroyed(let removal): return removal.outcome(in: look)
         case .etcdFounded:
             return "etcd has a quorum; to add its missing members: matriarch apply"
         case .restored(let restore):

@@ -68,7 +68,7 @@ extension Look {
 
     /// Those that have to be tried on a server, by their names.
     package func trials() -> [Trial: Question<Promise>] {
-        topology.desired.components.all.reduce(into: [:]) { $0.merge($1.trials(self)) { $1 } }
+        topology.desired.components.all.reduce(into: dnsTrials) { $0.merge($1.trials(self)) { $1 } }
     }
 
     /// Holds where nothing of these kinds needs somebody.

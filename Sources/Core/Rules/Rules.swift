@@ -70,6 +70,8 @@ package enum ReadingNeed: Hashable, Sendable {
     case catalog
     /// What each server lacks of that.
     case setup(ServerSetup)
+    /// What each server holds of the cluster besides its compose containers.
+    case remnants
     /// What the registry has by that name, as this server reaches it.
     case digest(ImageReference, on: NodeName)
 }

@@ -52,6 +52,7 @@ extension Policy {
                 uses += [ssh.fingerprint, ssh.knownHostsIdentity ?? ssh.knownHosts]
                     .compactMap(\.self).map { (.hostKeys, $0) }
             }
+            if let file = desired.secretsFile { uses.append((.files, file)) }
             for source in desired.neededSecrets.values {
                 switch source {
                 case .environment(let name): uses.append((.env, name))

@@ -80,10 +80,10 @@ struct Renewal {
 
     private func reason(_ session: PlanningSession?, _ failure: String?) -> String {
         func refusal(_ cause: String) -> String {
-            "This controller does not renew it, because \(cause). Run matriarch apply before writes fail."
+            "This controller does not renew it, because \(cause). Run matriarch renew before writes fail."
         }
         if let obstacle = terms.renewalObstacle { return refusal(obstacle) }
-        guard !look.topology.desired.authoritySources.isEmpty else {
+        guard !look.topology.desired.secretsOfAuthority.isEmpty else {
             return refusal("the manifest has no tls")
         }
         guard let plan = session.flatMap(plan)?.plan else {

@@ -14,7 +14,7 @@ extension Watcher {
     func warnOfNoRenewal(
         _ terms: Policy.Terms, _ desired: Desired, _ world: some WatchedWorld
     ) {
-        let obstacle = desired.authoritySources.isEmpty ? nil : terms.renewalObstacle
+        let obstacle = desired.secretsOfAuthority.isEmpty ? nil : terms.renewalObstacle
         let previous = state.withLock { exchange(&$0.renewalObstacle, with: obstacle) }
         guard let obstacle, obstacle != previous else { return }
         world.log(

@@ -134,7 +134,7 @@ package final class Watcher: Sendable {
     /// A manifest that cannot be planned must not let certificates expire either.
     private func renewWithoutPlan(_ terms: Policy.Terms, _ world: some WatchedWorld) async {
         guard terms.renewalObstacle == nil, let session = world.renewalSession,
-            !session.desired.authoritySources.isEmpty,
+            !session.desired.secretsOfAuthority.isEmpty,
             let look = try? await session.aiming(at: .certificatesRenewed(), options: PlanOptions())
                 .look()
         else { return }

@@ -34,6 +34,16 @@ struct CACommand: AsyncParsableCommand {
                 "the manifest of \(desired.name) has no `tls` section; see docs/network.md")
         }
         let secrets = declared ? try await entry.secrets() : nil
+        Console.write(try await manifest.caCertificate(of: desired, declaredBy: secrets))
+    }
+}
+
+extension ManifestOptions {
+    /// The CA certificates that all reachable servers trust, in PEM format.
+    /// - Parameter secrets: also includes the CA that the manifest declares.
+    func caCertificate(of desired: Desired, declaredBy secrets: Secrets? = nil) async throws
+        -> String
+    {
         let look = try await ReadingSession.using(desired) {
             try await $0.look(at: desired, withCosts: false)
         }
@@ -45,12 +55,12 @@ struct CACommand: AsyncParsableCommand {
         }
         guard !text.isEmpty else {
             throw Failure(
-                manifest.typed(
+                typed(
                     look.unseen.isEmpty
                         ? "no server has the CA certificate yet. Run matriarch apply first,"
-                            + " or add --declared"
+                            + " or print the certificate with matriarch ca … --declared"
                         : "no reachable server has the CA certificate; see matriarch status"))
         }
-        Console.write(text)
+        return text
     }
 }

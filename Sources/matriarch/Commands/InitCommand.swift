@@ -1,18 +1,28 @@
+import Adapters
 import ArgumentParser
 import Core
 
 struct InitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
-        abstract: "Write a manifest for a new cluster.",
+        abstract: "Write a manifest and the secrets for a new cluster.",
         discussion: """
             Checks whether the servers have Docker and enough disk space, how they reach each \
             other, and which ports are free. Nothing is changed on the servers. If a cluster is \
             already running there, use `matriarch import` instead.
 
+            The manifest enables TLS, and declares a database that the role app owns. The secrets \
+            are generated and saved in NAME.secrets.env next to the manifest. That file is added \
+            to .gitignore. Back it up: the CA's secret cannot be recovered.
+
             Examples:
 
               matriarch init root@db-1 root@db-2 root@db-3 -o cluster.yaml
+
+              # With PgBouncer, a firewall and backups
+              export BACKUP_ACCESS_KEY=… BACKUP_SECRET_KEY=…
+              matriarch init root@db-1 root@db-2 root@db-3 -o cluster.yaml \\
+                --pooler --firewall 10.0.1.0/24 --backups s3://shop-backups
             """)
 
     @Argument(
@@ -23,9 +33,11 @@ struct InitCommand: AsyncParsableCommand {
     @Option(help: "The cluster's name. It cannot be changed later.") var name = "main"
 
     @OptionGroup var options: NewManifestOptions
+    @OptionGroup(title: "Features") var features: FeatureOptions
 
     func run() async throws {
         try options.checkOutput()
+        let wanted = try features.features()
         let search = ClusterSearch(at: try options.servers(try logins()))
         let sight = try await ReadingSession.sight(of: search.known)
         let digests = try await ReadingSession.using(search.known) {
@@ -33,26 +45,72 @@ struct InitCommand: AsyncParsableCommand {
         }
         let manifest: NewManifest
         do throws(NewManifest.NotEmpty) {
-            manifest = try NewManifest(name, on: search.known, sight, digests: digests)
+            manifest = try NewManifest(
+                name, on: search.known, sight, digests: digests, features: wanted)
         } catch {
             throw Failure(error.problems.map(\.safeForTerminal))
         }
+        let advice = try await saveSecrets(of: manifest)
         try LocalFile.write(manifest.text, to: options.output)
-        let notes = manifest.notes.map { "- \($0)\n".linesSafeForTerminal }.joined()
-        Console.show(notes, on: .errors)
-        Console.write(
-            """
+        let notes = manifest.notes.map { "- \($0)\n" }.joined()
+        Console.show(
+            (notes + (notes.isEmpty ? "" : "\n") + advice).linesSafeForTerminal, on: .errors)
+        options.tellNext(manifest.lacksDocker ? "prepare" : "apply")
+    }
 
-            Generate the passwords and the secret of the certificate authority (CA).
-            Store the values safely, because Matriarch does not save them:
+    /// Fills the manifest's secrets file. Values that are already exported are saved too, because an apply from
+    /// this shell uses them and an apply from another shell has to find the same values.
+    /// - Returns: what the user has to know about the file.
+    private func saveSecrets(of manifest: NewManifest) async throws -> String {
+        let decoded = ManifestDecoder.decode(Array(manifest.text.utf8), file: options.output)
+        guard let desired = decoded.clusters.first, let file = desired.secretsFile else {
+            throw Failure(decoded.problems.map(\.message))
+        }
+        // A device such as /dev/stdout has no directory for the secrets.
+        let isDevice = LocalFile.isSpecial(options.output) && options.output.hasPrefix("/dev/")
+        let entry = ManifestFiles.Entry(
+            desired: desired, folder: isDevice ? "." : ManifestFiles.folder(of: options.output),
+            digest: "")
+        guard LocalFile.isFolder(entry.folder) else {
+            throw Failure("the directory \(entry.folder) does not exist; create it first")
+        }
+        let path = entry.path(file)
+        let existed = LocalFile.isFile(path)
+        if existed { try refuseSharing(file, in: entry.folder) }
+        let exported = SSHUser.current().facts.environment
+        let outcome = try await SecretGenerator(entry: entry, environment: [:], given: exported)
+            .run()
+        guard outcome.problems.isEmpty else { throw Failure(outcome.problems) }
+        let copied = (outcome.added[path] ?? []).compactMap { name -> String? in
+            guard case .environment(let variable)? = desired.secrets[name] else { return nil }
+            return exported[variable]?.isEmpty == false ? variable : nil
+        }
+        let lines = [
+            existed
+                ? "The secrets are in \(path). The values that were already there were kept."
+                : "The secrets are in \(path), which only you can read and git ignores.",
+            copied.isEmpty
+                ? nil : "Taken from your environment: \(copied.joined(separator: ", ")).",
+            "Back up that file now, for example in a password manager. It is the only copy.",
+            desired.dnsName == nil ? nil : "\nCreate these DNS records:\n\n\(desired.dnsRecords)",
+        ]
+        return lines.compactMap(\.self).joined(separator: "\n") + "\n"
+    }
 
-              export SUPERUSER_PASSWORD=$(openssl rand -hex 24)
-              export REPLICATION_PASSWORD=$(openssl rand -hex 24)
-              export PATRONI_PASSWORD=$(openssl rand -hex 24)
-              export AUTHORITY_SECRET=$(openssl rand -hex 24)
-
-            """, to: .errors)
-        options.tellNext(manifest.lacksDocker ? "prepare" : "plan")
+    /// Two clusters with the same name would otherwise share their passwords and their CA.
+    private func refuseSharing(_ file: String, in folder: String) throws(Failure) {
+        for other in try LocalFile.names(in: folder)
+        where other.hasSuffix(".yaml") || other.hasSuffix(".yml") {
+            let path = "\(folder)/\(other)"
+            guard LocalFile.isFile(path), let bytes = try? LocalFile.read(path),
+                ManifestDecoder.decode(bytes, file: path).clusters.contains(where: {
+                    $0.secretsFile == file
+                })
+            else { continue }
+            throw Failure(
+                "\(file) holds the secrets of the cluster in \(other); give the new cluster another name with --name",
+                ending: .refused)
+        }
     }
 
     private func logins() throws(Failure) -> [String] {
@@ -64,5 +122,74 @@ struct InitCommand: AsyncParsableCommand {
         let logins = answer.split { $0 == " " || $0 == "," }.map(String.init)
         guard !logins.isEmpty else { throw Failure("no server was given", ending: .refused) }
         return logins
+    }
+}
+
+/// The optional features of a new cluster.
+struct FeatureOptions: ParsableArguments {
+    @Flag(help: "Add PgBouncer, so that no transaction fails during a switchover.")
+    var pooler = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Add a firewall that admits clients from this address or network. May be repeated.",
+            valueName: "network"))
+    var firewall: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            """
+            Add encrypted backups to an existing bucket, given as s3://BUCKET or \
+            s3://BUCKET/PREFIX. The S3 credentials are read from the variables BACKUP_ACCESS_KEY \
+            and BACKUP_SECRET_KEY.
+            """, valueName: "url"))
+    var backups: String?
+
+    @Option(
+        name: .customLong("s3-endpoint"),
+        help: ArgumentHelp("The URL of the object storage. Default: Amazon S3.", valueName: "url"))
+    var endpoint: String?
+
+    @Option(name: .customLong("s3-region"), help: "The bucket's region. Default: us-east-1.")
+    var region: String?
+
+    @Flag(
+        name: .customLong("s3-iam-role"), help: "Use each server's IAM role instead of credentials."
+    )
+    var usesIAMRole = false
+
+    @Flag(help: "Add Supabase's Auth, REST API, Realtime, Storage, Studio and gateway.")
+    var supabase = false
+
+    @Option(
+        help: ArgumentHelp(
+            "One host name for all servers, for drivers that accept no list of hosts.",
+            valueName: "name"))
+    var dnsName: String?
+
+    func features() throws(Failure) -> NewFeatures {
+        var features = NewFeatures()
+        (features.hasPooler, features.hasSupabase, features.dnsName) = (pooler, supabase, dnsName)
+        features.clients = firewall.flatMap { $0.split(separator: ",").map(String.init) }
+        guard let backups else {
+            guard endpoint == nil, region == nil, !usesIAMRole else {
+                throw Failure("the --s3 options require --backups s3://BUCKET", ending: .usage)
+            }
+            return features
+        }
+        guard var storage = NewFeatures.Storage(url: backups) else {
+            throw Failure(
+                "--backups expects s3://BUCKET or s3://BUCKET/PREFIX. For a provider other than"
+                    + " Amazon, add --s3-endpoint URL", ending: .usage)
+        }
+        let missing = NewFeatures.Storage.variables.filter { (Console.variable($0) ?? "").isEmpty }
+        guard usesIAMRole || missing.isEmpty else {
+            throw Failure(
+                "--backups needs the bucket's S3 credentials. Export \(missing.joined(separator: " and ")),"
+                    + " or add --s3-iam-role", ending: .usage)
+        }
+        (storage.endpoint, storage.region, storage.usesIAMRole) = (endpoint, region, usesIAMRole)
+        features.storage = storage
+        return features
     }
 }

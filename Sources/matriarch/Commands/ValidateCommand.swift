@@ -1,7 +1,7 @@
 import ArgumentParser
 import Core
 
-struct ValidateCommand: ParsableCommand {
+struct ValidateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "validate",
         abstract: "Check manifests for errors, offline.",
@@ -10,6 +10,9 @@ struct ValidateCommand: ParsableCommand {
             editors turn into a link. It is also an error if two clusters have the same name, or \
             use the same port or project on a server, even if they are in different files. Exits \
             with 1 if there is an error.
+
+            If Supabase's API keys are available in the environment or in a file, their \
+            signature and expiry date are checked too. Commands that provide secrets are not run.
 
             Examples:
 
@@ -35,10 +38,12 @@ struct ValidateCommand: ParsableCommand {
     @Flag(help: "Exit with 1 even if there are only warnings.") var strict = false
     @OptionGroup var color: ColorOptions
 
-    func run() throws {
+    func run() async throws {
         if files.isEmpty { try PresentManifest.check() }
         let manifest = try ManifestFiles(files.isEmpty ? [PresentManifest.name] : files)
-        let (errors, problems) = (manifest.errors.count, manifest.problems)
+        let errors = manifest.errors.count
+        var problems = manifest.problems
+        for entry in manifest.entries { problems += await entry.apiKeyWarnings() }
         let clusters = manifest.entries.map(\.desired)
         switch format {
         case .json: Console.write(ProblemFormats.json(problems, clusters: clusters))

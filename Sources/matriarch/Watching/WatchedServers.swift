@@ -65,14 +65,11 @@ struct WatchedServers: WatchedWorld {
 
     private static func authoritySecrets(of cluster: WatchSource.Cluster) async -> Secrets? {
         let (desired, policy) = (cluster.entry.desired, cluster.order.policy)
-        let sources = desired.authoritySources
+        let sources = desired.secretsOfAuthority
         guard !sources.isEmpty, policy.applies(to: desired),
             policy.refusal(ofCommandsIn: sources, of: desired.name) == nil
         else { return nil }
-        let resolver = SecretResolver(
-            folder: cluster.entry.folder, environment: SSHUser.current().facts.environment,
-            isUnattended: true)
-        return try? await resolver.resolve(sources).secrets
+        return try? await cluster.entry.resolver(isUnattended: true).resolve(sources).secrets
     }
 
     var now: Int64 { Moment.seconds }

@@ -27,6 +27,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("history", HistoryPromises.check),
         FuzzTarget("known-hosts", KnownHostsPromises.check),
         FuzzTarget("ssh-config", SSHConfigurationPromises.check),
+        FuzzTarget("secrets", SecretsPromises.check),
     ]
 
     /// - Returns: `nil` where no target has this name.

@@ -77,6 +77,7 @@ final class Controller: NodeShell, WebClient, NodeHolder {
         }
         await time.sleep(for: world.latency)
         let now = time.now
+        let isForRemnants = query.script.text.hasSuffix("list_remnants\n")
         let isForBackups = !isLook && query.script.text.holds(Backups.program)
         let isForLeader = !isLook && query.script.text.holds("IDENTIFY_SYSTEM")
         let isForPooler = !isLook && query.script.text.holds("SHOW POOLS")
@@ -89,6 +90,11 @@ final class Controller: NodeShell, WebClient, NodeHolder {
             if asksPostgres, !isLook {
                 if Self.lostReading(node, &state, now) != nil { return nil }
                 return state.world.postgresActivity(asked: query.script.text, on: node)
+            }
+            if isForRemnants {
+                if Self.lostReading(node, &state, now) != nil { return nil }
+                let project = query.script.text.firstMatch(of: /\nproject=(\S+)/)?.1 ?? ""
+                return state.world.remnants(on: node, of: String(project))
             }
             if isForBackups {
                 if Self.lostReading(node, &state, now) != nil { return nil }

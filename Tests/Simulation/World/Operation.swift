@@ -20,6 +20,11 @@ enum Operation: Sendable {
     case removeEtcd(EtcdName)
     case forget(MemberName)
     case backUp
+    /// Removes a container of a cluster that is being destroyed, whatever its role.
+    case destroy(ContainerAddress, id: String)
+    case deleteVolume(String)
+    /// Removes all of Matriarch's files.
+    case removeDirectory
 
     /// Whether something that runs goes down by it.
     var takesDown: Bool {
@@ -33,6 +38,9 @@ enum Operation: Sendable {
     var told: String {
         switch self {
         case .nothing: "nothing"
+        case .destroy(let address, _): "destroy \(address)"
+        case .deleteVolume(let name): "delete the volume \(name)"
+        case .removeDirectory: "remove the directory"
         case .write(let files, _): "write \(files.map(\.path))"
         case .removeFiles(let paths): "remove \(paths)"
         case .pull(let image): "pull \(image)"

@@ -7,9 +7,10 @@ extension World {
         switch operation {
         case .nothing, .write, .removeFiles, .reload, .addLearner, .promote, .removeEtcd, .forget:
             .milliseconds(seed.number(30...300))
-        case .start: .milliseconds(seed.number(200...800))
+        case .start, .deleteVolume, .removeDirectory: .milliseconds(seed.number(200...800))
         case .pull: .milliseconds(seed.number(200...6000))
-        case .up, .stop, .restart, .remove, .backUp: .milliseconds(seed.number(500...3500))
+        case .up, .stop, .restart, .remove, .backUp, .destroy:
+            .milliseconds(seed.number(500...3500))
         }
     }
 
@@ -46,6 +47,14 @@ extension World {
                     asCopy: false, in: self)
             }
             return member
+        case .destroy(let address, _):
+            let others = instances.keys.filter { $0.service != address.service }
+            if dcs.leader?.service == address.service, !others.isEmpty {
+                oracle.note(
+                    "S2: the leader is destroyed while \(others.sorted()) could be promoted",
+                    at: now)
+            }
+            return nil
         case .removeEtcd(let name):
             oracle.etcdLoses(name, "removal of \(name)", in: self)
             return nil
@@ -129,6 +138,18 @@ extension World {
             }
             servers[node]?.containers[service]?.loaded = LoadedConfiguration(written.file.content)
             return nil
+        case .destroy(let address, let id):
+            removeContainer(address, id: id)
+            return nil
+        case .deleteVolume(let volume):
+            if servers[node]?.allContainers.contains(where: { $0.dataVolume == volume }) == true {
+                return "volume is in use"
+            }
+            delete(volume, on: node)
+            return nil
+        case .removeDirectory:
+            servers[node]?.files = [:]
+            return nil
         case .backUp: return backUp(from: node)
         case .addLearner(let name, let url): return addLearner(name, url)
         case .promote(let name): return promote(name)
@@ -156,10 +177,19 @@ extension World {
                 content: mark, mode: 0o644)
             servers[node]?.files[written.path] = written.file
         case .stop(let address), .restart(let address): stop(address)
-        case .remove(let address, let id, _):
+        case .removeDirectory: servers[node]?.files[Project.composePath] = nil
+        case .remove(let address, let id, _), .destroy(let address, let id):
             if servers[node]?.containers[address.service]?.id == id { stop(address) }
         default: break
         }
+    }
+
+    /// The answer to `Remnants.question`.
+    func remnants(on node: NodeName, of project: String) -> [UInt8] {
+        let volumes = (servers[node]?.volumes ?? []).sorted().map { "volume \(project)_\($0)" }
+        let hasFiles = servers[node]?.files.isEmpty == false
+        return Array(
+            (volumes + (hasFiles ? ["files"] : []) + ["listed"]).joined(separator: "\n").utf8)
     }
 
     private mutating func delete(_ volume: String, on node: NodeName) {

@@ -16,6 +16,8 @@ enum CertificateFault: Equatable {
     case due(HeldCertificates.Own)
     /// It lives longer than the manifest has it.
     case tooLong(Int64)
+    /// The manifest asks for a lifetime above the default, so nothing may be there to renew this one in time.
+    case tooShort(Int64)
     /// An apply was cut off after it had written them.
     case notLoaded
 
@@ -62,6 +64,7 @@ enum CertificateFault: Equatable {
         let surplus = own.names.filter {
             $0.contains(".") && !$0.isAddressLiteral && !declared.contains($0.asCertificateName)
         }
+        let lifetime = topology.desired.tls?.lifetime ?? TLS.defaultLife
         if own.signer == nil {
             self = .foreign(path: file.path)
         } else if let now, now >= own.ends {
@@ -76,8 +79,10 @@ enum CertificateFault: Equatable {
             self = .surplus(names: surplus)
         } else if let now, own.isOver(2, of: 3, at: now) {
             self = .due(own)
-        } else if own.life > (topology.desired.tls?.lifetime ?? TLS.longestLife).wholeSeconds {
+        } else if own.life > lifetime.wholeSeconds {
             self = .tooLong(own.ends)
+        } else if lifetime > TLS.defaultLife, own.life < lifetime.wholeSeconds {
+            self = .tooShort(own.ends)
         } else {
             return nil
         }
@@ -90,7 +95,7 @@ enum CertificateFault: Equatable {
         case .missing: 2
         case .former: 3
         case .lacks, .surplus: 4
-        case .due, .tooLong, .notLoaded: 5
+        case .due, .tooLong, .tooShort, .notLoaded: 5
         }
     }
 
@@ -100,14 +105,23 @@ enum CertificateFault: Equatable {
         case .ended, .notYetValid: true
         case .missing(let path), .foreign(let path):
             [CertificateFile.server.path, CertificateFile.client.path].contains(path)
-        case .former, .lacks, .surplus, .due, .tooLong, .notLoaded: false
+        case .former, .lacks, .surplus, .due, .tooLong, .tooShort, .notLoaded: false
         }
     }
 
-    /// Nine tenths of its life are over.
+    /// Nine tenths of its life are over, and at most 30 days are left.
     func isLate(at now: Int64?) -> Bool {
         guard case .due(let own) = self, let now else { return false }
         return own.isOver(9, of: 10, at: now)
+            && own.ends.distance(since: now) <= Duration.days(30).wholeSeconds
+    }
+
+    /// Whether `matriarch renew` fixes it.
+    var isFixedByRenewal: Bool {
+        switch self {
+        case .due, .ended: true
+        default: false
+        }
     }
 
     /// The code of a concern about this fault. The faults that only a plan reports call for a renewal, too.
@@ -117,7 +131,7 @@ enum CertificateFault: Equatable {
         case .ended: .certificateExpired
         case .notYetValid: .certificateNotYetValid
         case .lacks: .certificateNameMissing
-        case .due, .former, .surplus, .tooLong, .notLoaded: .certificateExpiring
+        case .due, .former, .surplus, .tooLong, .tooShort, .notLoaded: .certificateExpiring
         }
     }
 
@@ -137,6 +151,8 @@ enum CertificateFault: Equatable {
         case .tooLong(let end):
             "\(own) is valid until \(Moments.text(of: end)), which is longer than"
                 + " tls.lifetime allows"
+        case .tooShort(let end):
+            "\(own) expires at \(Moments.text(of: end)), which is sooner than tls.lifetime requires"
         case .notLoaded: "\(own) was written, but may not have been loaded"
         }
     }

@@ -93,6 +93,7 @@ extension Topology {
         var names = TLS.builtInNames
         names +=
             servers.flatMap { [$0.address, $0.advertisedAddress] } + (desired.tls?.names ?? [])
+        if let name = desired.dnsName { names.append(name) }
         if desired.isSingleNode {
             names += (members.map(\.composeService) + desired.etcd.members.map(\.composeService))
                 .map(\.rawValue)

@@ -30,7 +30,7 @@ struct CertificateSurvey {
                 .filter(\.isAddressLiteral).map(\.asCertificateName))
     }
 
-    private var declaredLifetime: Duration { topology.desired.tls?.lifetime ?? TLS.longestLife }
+    private var declaredLifetime: Duration { topology.desired.tls?.lifetime ?? TLS.defaultLife }
 
     // MARK: - Current certificates
 

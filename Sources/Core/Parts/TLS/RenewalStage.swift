@@ -101,6 +101,39 @@ struct RenewalStage: Stage {
     }
 }
 
+extension Look {
+    /// Whether any container has certificates, whatever the manifest says.
+    package var hasCertificatesInUse: Bool {
+        observed.nodes.values.contains {
+            $0.value?.containers.contains(where: \.hasCertificates) == true
+        }
+    }
+
+    /// Why certificates were not renewed, or could not be renewed once they are due. One sentence each.
+    /// - Parameter countingDue: whether a certificate that is still waiting for its renewal is a problem.
+    package func renewalProblems(countingDue: Bool) -> [String] {
+        var problems = unseen.map {
+            "\($0) could not be checked, so its certificate was not renewed; see matriarch status"
+        }
+        let obstacles: [ProblemCode?] = [
+            .certificateCAMismatch, .certificateClockSkew, .caExpiring,
+        ]
+        for case .advice(let code, let text) in plan.notes where obstacles.contains(code) {
+            problems.append(text)
+        }
+        if countingDue {
+            problems += plan.steps.flatMap(\.causes).map { "\($0), and its renewal failed" }
+        }
+        // A wrong secret is reported now, not only when the first certificate is due.
+        if problems.isEmpty, !observed.trusts(topology.encryption.authority) {
+            problems.append(
+                "no server trusts the manifest's CA, so no certificate can be renewed. Check the"
+                    + " CA's secret. If TLS or the CA is new in the manifest, run matriarch apply")
+        }
+        return problems
+    }
+}
+
 extension TLS {
     static let setClock = "Correct the clock (timedatectl set-ntp true)"
 }

@@ -53,7 +53,10 @@ extension ManifestDraft {
         let lives = serverCertificates.map(\.life).sorted()
         guard !lives.isEmpty else { return nil }
         let life = lives[lives.count / 2]
-        guard (60..<TLS.longestLife.wholeSeconds).contains(life) else { return nil }
+        guard (60...TLS.longestLife.wholeSeconds).contains(life),
+            life != TLS.defaultLife.wholeSeconds
+        else { return nil }
+        if life.isMultiple(of: 365 * 86_400) { return plural(Int(life / (365 * 86_400)), "year") }
         if life.isMultiple(of: 86_400) { return plural(Int(life / 86_400), "day") }
         return life.isMultiple(of: 3600) ? "\(life / 3600)h" : "\(life / 60)m"
     }

@@ -25,14 +25,16 @@ extension TLS {
             case .former, .surplus, .tooLong, .notLoaded: continue
             case .missing, .foreign, .ended, .notYetValid:
                 level = isInUse && fault.stopsMembers ? .critical : .warning
-            case .lacks: break
+            case .lacks, .tooShort: break
             case .due(let own):
                 guard let now = node.clock, own.isOver(3, of: 4, at: now) else { continue }
                 if fault.isLate(at: now) { level = .critical }
             }
             concerns.tell(
                 code: fault.code, .certificate, level, of: .server(name), fault.text(on: name),
-                remedy: "issue a new certificate: matriarch apply",
+                remedy: fault.isFixedByRenewal
+                    ? "renew the certificate: matriarch renew"
+                    : "issue a new certificate: matriarch apply",
                 comesBeforePlan: fault.stopsMembers)
         }
     }
@@ -163,7 +165,7 @@ extension Concerns {
             "the certificates on \(nodes.map(\.rawValue).joined(separator: ", "))"
                 + " \(haveExpired ? "have expired" : "are not valid at this time"), so Patroni"
                 + " is not responding on those servers and writes may be failing",
-            remedy: "renew the certificates: matriarch apply")
+            remedy: "renew the certificates: matriarch renew")
         return true
     }
 }

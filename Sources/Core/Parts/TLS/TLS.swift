@@ -5,11 +5,12 @@ package struct TLS: DeclaredPart {
     package static let service: ServiceName = "tls"
     package static let title = "TLS"
     package static let summary =
-        "TLS certificates for all components. apply renews them before they expire."
+        "TLS certificates for all components. apply and renew replace them before they expire."
     package static let paths = CertificateFile.all.map(\.path) + [CertificateFile.enclosure]
     /// What a managed authority is made from.
     static let secret = SecretName("authority")
-    static let longestLife = Duration.days(90)
+    static let defaultLife = Duration.days(90)
+    static let longestLife = Duration.days(3650)
     /// The names that are included in every server certificate.
     static let builtInNames = [
         "localhost", "127.0.0.1", HAProxy.service.rawValue, Pooler.service.rawValue,
@@ -20,7 +21,7 @@ package struct TLS: DeclaredPart {
     var isRequired = false
     /// By which clients call the database, besides the servers' addresses.
     var names: [String] = []
-    var lifetime = longestLife
+    var lifetime = defaultLife
 
     enum Source: Hashable, Sendable {
         case managed
@@ -45,8 +46,9 @@ package struct TLS: DeclaredPart {
                 + " addition to the servers' own."
         ),
         Key(
-            "lifetime", .text(.lifetime), default: longestLife.inWords,
-            "How long a certificate is valid. It is renewed after two thirds of its lifetime."),
+            "lifetime", .text(.lifetime), default: defaultLife.inWords,
+            "How long a certificate is valid, at most 10 years. It is due for renewal after two"
+                + " thirds of its lifetime."),
     ]
 
     private static let ownAuthority = ObjectShape(keys: [
@@ -76,9 +78,15 @@ package struct TLS: DeclaredPart {
         }
         isRequired = view["clients"].text == "require"
         names = view["names"].texts
-        lifetime =
-            view["lifetime"].duration ?? view["lifetime"].text.flatMap(Duration.init(days:))
-            ?? lifetime
+        lifetime = view["lifetime"].text.flatMap(Self.lifetime(written:)) ?? lifetime
+    }
+
+    /// Parses `tls.lifetime`. A year has 365 days.
+    fileprivate static func lifetime(written text: String) -> Duration? {
+        if let years = text.wholeMatch(of: /([0-9]{1,2})(?:y| years?)/).flatMap({ Int64($0.1) }) {
+            return .days(365 * years)
+        }
+        return Duration(written: text) ?? Duration(days: text)
     }
 
     package var secretNames: Set<SecretName> {
@@ -123,8 +131,13 @@ extension TextRule {
     }()
 
     fileprivate static let lifetime = TextRule(
-        expectation: "a duration such as 30 days, 30d or 12h (at most 90d, 999h or 999m)",
-        pattern: "^(([1-9]|[1-8][0-9]|90)(d| days?)|[1-9][0-9]{0,2}[hm])$",
-        accepts: { $0.wholeMatch(of: /([1-9]|[1-8][0-9]|90)(d| days?)|[1-9][0-9]{0,2}[hm]/) != nil }
-    )
+        expectation:
+            "a duration such as 5 years, 90 days, 30d or 12h (at most 10 years, 999h or 999m)",
+        pattern:
+            "^(([1-9][0-9]{0,2}|[12][0-9]{3}|3[0-5][0-9]{2}|36[0-4][0-9]|3650)(d| days?)"
+            + "|([1-9]|10)(y| years?)|[1-9][0-9]{0,2}[hm])$",
+        accepts: { text in
+            text.wholeMatch(of: /[1-9][0-9]{0,3}(d| days?|y| years?)|[1-9][0-9]{0,2}[hm]/) != nil
+                && TLS.lifetime(written: text).map { $0 <= TLS.longestLife } == true
+        })
 }

@@ -14,6 +14,7 @@ struct GoalStage: Stage {
             return RecoverStage(draft).recover(kept, as: chosen, keepingAside: aside)
         case .prepared(let setup): return SetupStage(draft).plan(setup)
         case .certificatesRenewed(_, let only): return RenewalStage(draft).plan(only: only)
+        case .destroyed(let removal): return RemovalStage(draft).plan(removal)
         case .restored(let restore):
             IdentityStage(draft).refuseOtherCluster()
             guard draft.blockers.isEmpty else { return }
@@ -53,7 +54,7 @@ struct GoalStage: Stage {
             rebuild(member, leader, since)
         case .inMaintenance(let node): StopStartStage(draft).stop(on: node, leader: leader)
         case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored, .prepared,
-            .certificatesRenewed:
+            .certificatesRenewed, .destroyed:
             return
         }
     }

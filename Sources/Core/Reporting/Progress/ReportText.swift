@@ -1,8 +1,10 @@
 /// The end of an apply: what was done, what was not and why, and what to do next.
 package enum ReportText {
+    /// - Parameter goal: `plan` and `apply` continue only an apply; after `destroy` they would recreate the cluster.
     package static func render(
-        _ report: Report, names: StepNames, style: Style = .plain
+        _ report: Report, names: StepNames, style: Style = .plain, for goal: Goal = .manifest
     ) -> String {
+        let command = goal.isRemoval ? "destroy" : goal.isRenewal ? "renew" : nil
         let lines: [String]
         switch report.outcome {
         case .nothingToDo: lines = ["Nothing to do."]
@@ -24,13 +26,16 @@ package enum ReportText {
                 [style.paint("Stopped: \(why)", .boldRed), ""]
                 + account(report, names, style)
                 + [
-                    "Next: fix the cause above, then run plan again. Completed steps are not repeated."
+                    "Next: fix the cause above, then run \(command ?? "plan") again. Completed steps are not repeated."
                 ]
         case .interrupted:
             lines =
                 [style.paint("Interrupted before all steps were completed.", .yellow), ""]
                 + account(report, names, style)
-                + ["Next: run plan to see what is left; apply continues from there."]
+                + [
+                    command.map { "Next: run \($0) again to continue." }
+                        ?? "Next: run plan to see what is left; apply continues from there."
+                ]
         }
         return lines.map { $0 + "\n" }.joined()
     }

@@ -20,4 +20,4 @@ postgres:
   replicas: 2
   environment: { SSL_CERTIFICATE_FILE: /certs/own.crt, ALLOW_NOSSL: "true", WALG_S3_PREFIX: "s3://copies" }
 haproxy: { image: "haproxy:3.0", nodes: [a], ports: { gateway: 8443 } }
-tls: { authority: managed, clients: require, lifetime: 91 days, names: ["db.example:5432"] }
+tls: { authority: managed, clients: require, lifetime: 11 years, names: ["db.example:5432"] }

@@ -34,17 +34,17 @@ concerns: |
 seen: { node-1 node-2 node-3: { clock: 5881600 } }
 concerns: |
   exit 0
-  warning certificate node-1: the certificate of node-1 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
-  warning certificate node-2: the certificate of node-2 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
-  warning certificate node-3: the certificate of node-3 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
+  warning certificate node-1: the certificate of node-1 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
+  warning certificate node-2: the certificate of node-2 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
+  warning certificate node-3: the certificate of node-3 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
 ---
 # Day 82.
 seen: { node-1 node-2 node-3: { clock: 7091200 } }
 concerns: |
   exit 1
-  critical certificate node-1: the certificate of node-1 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
-  critical certificate node-2: the certificate of node-2 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
-  critical certificate node-3: the certificate of node-3 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
+  critical certificate node-1: the certificate of node-1 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
+  critical certificate node-2: the certificate of node-2 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
+  critical certificate node-3: the certificate of node-3 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
 ---
 # A pause is in the way of all else.
 seen: { postgres-1 postgres-2 postgres-3: { isPaused: true } }

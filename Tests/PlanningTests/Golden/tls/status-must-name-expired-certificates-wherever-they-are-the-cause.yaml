@@ -6,7 +6,7 @@ seen:
 status: |
   crm is down: the certificates on node-1, node-2, node-3 have expired, so Patroni is not responding on those servers and writes may be failing [certificate-outage] (and 12 more).
   tls         the earliest certificate expired at 1970-04-01T01:46:40Z
-  next        renew the certificates: matriarch apply
+  next        renew the certificates: matriarch renew
 only: [crm, next, earliest certificate, recover]
 ---
 # A server in maintenance gets no renewal, and status said nothing of that.
@@ -23,6 +23,6 @@ manifest: { tls: { names: [db.shop.example] } }
 seen: { node-1 node-2 node-3: { clock: 7091200 } }
 concerns: |
   exit 1
-  critical certificate node-1: the certificate of node-1 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
-  critical certificate node-2: the certificate of node-2 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
-  critical certificate node-3: the certificate of node-3 expires at 1970-04-01T01:46:40Z. To do: issue a new certificate: matriarch apply
+  critical certificate node-1: the certificate of node-1 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
+  critical certificate node-2: the certificate of node-2 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew
+  critical certificate node-3: the certificate of node-3 expires at 1970-04-01T01:46:40Z. To do: renew the certificate: matriarch renew

@@ -1,0 +1,62 @@
+import Core
+
+/// The variables in a manifest's `secretsFile`. The environment takes precedence, so that CI needs no file.
+struct StoredVariables {
+    private let path: String?
+    private var file = SecretsFile()
+    /// Why there is no file to read; `nil` if it was read.
+    private var absence: String?
+    /// Why the file is unusable although it exists.
+    private(set) var problem: String?
+    private(set) var warning: String?
+
+    /// - Parameter path: relative to `folder`; `nil` if the manifest names no file.
+    init(path: String?, in folder: String, allowsPipes: Bool) {
+        self.path = path
+        guard let path else { return }
+        let read = SecretFile.read(
+            path, in: folder, limit: SecretsFile.maximumBytes, allowsPipes: allowsPipes)
+        warning = read.warning
+        switch read.content {
+        case .success(let bytes):
+            do { file = try SecretsFile(bytes) } catch { problem = "\(path) \(error)" }
+        case .failure(let failure) where failure.isAbsent: absence = failure.found
+        case .failure(let failure): problem = "\(failure.found); \(failure.advice)"
+        }
+    }
+
+    /// The value of a variable.
+    /// - Parameter exported: its value in the environment.
+    func read(_ variable: String, overriddenBy exported: String?) -> Result<[UInt8], SourceProblem>
+    {
+        if let exported { return .success(Array(exported.utf8)) }
+        var found = "the environment variable \(variable) is not set"
+        var advice = "export it before running matriarch"
+        if let absence {
+            found += ", and \(absence)"
+            advice = "restore that file from your backup, or export the variable"
+        } else if let path {
+            guard let value = file.values[variable] else {
+                return .failure(
+                    SourceProblem(
+                        found: "\(variable) is set neither in the environment nor in \(path)",
+                        advice: "if the secret is new, generate it with matriarch secrets",
+                        isAbsent: true))
+            }
+            guard value.isEmpty else { return .success(Array(value.reveal().utf8)) }
+            return .failure(
+                SourceProblem(
+                    found: "\(variable) is empty in \(path)",
+                    advice: "enter its value, or remove the line and run matriarch secrets"))
+        }
+        return .failure(SourceProblem(found: found, advice: advice, isAbsent: true))
+    }
+
+    /// A warning if the environment overrides the file, as a variable that is left over from another cluster would.
+    func conflict(of variable: String, with exported: String?) -> String? {
+        guard let path, let exported, let stored = file.values[variable], stored != Secret(exported)
+        else { return nil }
+        return "the environment variable \(variable) overrides a different value in \(path);"
+            + " to use the file's value, run unset \(variable)"
+    }
+}

@@ -1,0 +1,94 @@
+/// The optional features that `init` writes into a new manifest.
+package struct NewFeatures: Sendable {
+    package var hasPooler = false
+    /// The networks of the clients that the firewall admits; empty for no firewall.
+    package var clients: [String] = []
+    package var storage: Storage?
+    package var hasSupabase = false
+    package var dnsName: String?
+
+    package init() {}
+
+    /// The object storage for backups.
+    package struct Storage: Sendable {
+        var bucket: String
+        var prefix: String?
+        package var endpoint: String?
+        package var region: String?
+        package var usesIAMRole = false
+
+        /// The variables that hold the S3 credentials.
+        package static let variables = ["BACKUP_ACCESS_KEY", "BACKUP_SECRET_KEY"]
+
+        /// Parses `s3://BUCKET` or `s3://BUCKET/PREFIX`.
+        package init?(url: String) {
+            let parts = url.dropFirst("s3://".count).split(separator: "/")
+            guard url.hasPrefix("s3://"), let first = parts.first else { return nil }
+            bucket = String(first)
+            prefix = parts.count > 1 ? parts.dropFirst().joined(separator: "/") : nil
+        }
+    }
+
+    /// The names of the secrets that these features need, each with its variable.
+    var secrets: [(name: String, variable: String)] {
+        var secrets: [(name: String, variable: String)] = []
+        if hasPooler { secrets.append(("pooler", "POOLER_PASSWORD")) }
+        if let storage {
+            if !storage.usesIAMRole {
+                secrets += zip(["backup-access-key", "backup-secret-key"], Storage.variables).map {
+                    (name: $0, variable: $1)
+                }
+            }
+            secrets.append(("backup-encryption", "BACKUP_ENCRYPTION_KEY"))
+        }
+        if hasSupabase {
+            let names = [
+                "supabase_admin", "authenticator", "supabase_auth_admin", "supabase_storage_admin",
+                "jwt", "anon-key", "service-role-key", "secret-key-base", "realtime-encryption",
+                "dashboard-password",
+            ]
+            secrets += names.map { (name: $0, variable: SecretName($0).variable) }
+        }
+        return secrets
+    }
+
+    var firewall: ManifestTree.Field? {
+        clients.isEmpty ? nil : .init("firewall", [.init(key: "clients", value: .words(clients))])
+    }
+
+    var backups: ManifestTree.Field? {
+        guard let storage else { return nil }
+        func secret(_ key: String, _ name: String) -> ManifestTree.Field {
+            .init(key, line: [.init("secret", name)])
+        }
+        let keys = [
+            ("bucket", storage.bucket), ("prefix", storage.prefix), ("endpoint", storage.endpoint),
+            ("region", storage.region),
+        ]
+        let bucket = keys.compactMap { key, value in value.map { ManifestTree.Field(key, $0) } }
+        let login =
+            storage.usesIAMRole
+            ? [ManifestTree.Field(key: "iamRole", value: .literal("true"))]
+            : [secret("accessKey", "backup-access-key"), secret("secretKey", "backup-secret-key")]
+        return .init(
+            "backups",
+            [
+                .init("storage", [.init("s3", line: bucket)] + login),
+                secret("encryption", "backup-encryption"),
+            ])
+    }
+
+    /// The `supabase` block as text. The gateway's routes are part of the manifest, so that no file has to be
+    /// copied to a server.
+    /// - Parameter url: the address at which HAProxy serves the gateway.
+    func supabase(at url: String) -> String {
+        guard hasSupabase else { return "" }
+        let routes = String(decoding: PackageResources.kong_yml, as: UTF8.self)
+            .split(separator: "\n").filter { !$0.hasPrefix("#") }
+            .map { "        \($0)" }.joined(separator: "\n")
+        let services = String(decoding: PackageResources.supabase_yaml, as: UTF8.self)
+        return "\n"
+            + services.replacing("PUBLIC_URL", with: JSONValue.quote(url))
+            .replacing("KONG_ROUTES", with: routes)
+    }
+}

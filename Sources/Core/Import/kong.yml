@@ -1,0 +1,1 @@
+../../../examples/supabase/kong/kong.yml
