@@ -145,13 +145,15 @@ format: ## Format the sources in place
 	swift format --in-place --recursive --parallel $(SOURCES)
 
 .PHONY: install
-install: build ## Install the program, its manual, completions, schemas and examples under PREFIX
+install: build ## Install the program, its manual, completions, systemd units, schemas and examples under PREFIX
 	swift build $(RELEASE) --product generate-manual
 	install -D -s -m 0755 $(PROGRAM) $(DESTDIR)$(PREFIX)/bin/matriarch
 	install -d $(DESTDIR)$(PREFIX)/share/bash-completion/completions \
 	    $(DESTDIR)$(PREFIX)/share/zsh/site-functions \
 	    $(DESTDIR)$(PREFIX)/share/fish/vendor_completions.d \
 	    $(DESTDIR)$(PREFIX)/share/man/man1
+	install -D -m 0644 -t $(DESTDIR)$(PREFIX)/lib/systemd/system examples/renewal/matriarch-renew@.*
+	install -D -m 0644 -t $(DESTDIR)$(PREFIX)/lib/systemd/user examples/renewal/matriarch-renew@.*
 	scripts/install-docs $(DESTDIR)$(PREFIX)/share/doc/matriarch
 	scripts/manual $(PROGRAM) $(DESTDIR)$(PREFIX)/share/man/man1
 	$(PROGRAM) completions bash \
