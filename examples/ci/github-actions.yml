@@ -2,8 +2,8 @@
 # branch is trusted with the servers, github-actions-simple.yml is enough. Matriarch's docs/pipelines.md explains both.
 #
 # A pull request gets its plan as a comment. After a merge, the main branch is planned again, and that plan is
-# applied once a reviewer approves it. An hourly job fails if the cluster has drifted from the manifest or is
-# unhealthy, and GitHub then notifies the user who last edited the schedule.
+# applied once a reviewer approves it. An hourly run renews the certificates that are due, and fails if the cluster
+# has drifted from the manifest or is unhealthy. GitHub then notifies the user who last edited the schedule.
 #
 # Someone who can only push a branch cannot run commands in a job that holds an SSH key, and only the approved
 # job holds the SSH key for the servers. These guarantees depend on the following settings:
@@ -17,7 +17,8 @@
 #     database-look  No reviewers. Secret DATABASE_LOOK_KEY: the read-only SSH key for the plan host.
 #                    Variable DATABASE_LOOKOUT: the plan host, as user@host. docs/pipelines.md explains both.
 #     database-plan  No reviewers. Secret DATABASE_PLAN_KEY: the SSH key that can only request the plan of the
-#                    main branch. Variable DATABASE_LOOKOUT: as above.
+#                    main branch. Secret DATABASE_RENEW_KEY: the SSH key that can only request the renewal of
+#                    certificates. Variable DATABASE_LOOKOUT: as above.
 #     database       Secrets: DATABASE_SSH_KEY, and every secret that the manifest names. Add required
 #                    reviewers, who read the plan and the change to the manifest before it is applied.
 #                    In a private repository, required reviewers need GitHub Enterprise. Without reviewers,
@@ -96,10 +97,31 @@ jobs:
             gh pr comment "$NUMBER" --body-file "$comment"
           fi
 
+  # The plan host renews the certificates that are due. This job has neither the servers' SSH key nor the CA's
+  # secret, so it needs no approval.
+  renew:
+    if: github.event_name == 'schedule'
+    runs-on: [self-hosted, database]
+    environment: database-plan
+    timeout-minutes: 35
+    steps:
+      - name: Renew
+        env:
+          RENEW_KEY: ${{ secrets.DATABASE_RENEW_KEY }}
+          LOOKOUT: ${{ vars.DATABASE_LOOKOUT }}
+        run: |
+          ssh-agent bash -ec '
+            ssh-add -q - <<<"$RENEW_KEY"
+            unset RENEW_KEY
+            ssh -nT "$LOOKOUT"
+          '
+
   # Exits with 2 if the cluster has drifted from the manifest, and with 1 if something is down or
   # unreachable. Secrets are not compared.
   drift:
-    if: github.event_name == 'schedule'
+    # A certificate that is due counts as drift, so wait for the renewal. Run even if the renewal has failed.
+    needs: renew
+    if: github.event_name == 'schedule' && !cancelled()
     runs-on: [self-hosted, database-look]
     environment: database-look
     timeout-minutes: 10
@@ -175,6 +197,7 @@ jobs:
           SUPERUSER_PASSWORD: ${{ secrets.SUPERUSER_PASSWORD }}
           REPLICATION_PASSWORD: ${{ secrets.REPLICATION_PASSWORD }}
           PATRONI_PASSWORD: ${{ secrets.PATRONI_PASSWORD }}
+          APP_PASSWORD: ${{ secrets.APP_PASSWORD }}
           AUTHORITY_SECRET: ${{ secrets.AUTHORITY_SECRET }}
           # Add every other variable that cluster.yaml names under `secrets`.
         run: |

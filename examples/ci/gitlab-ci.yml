@@ -1,7 +1,9 @@
-# The hardened pipeline for GitLab CI/CD. Matriarch's docs/pipelines.md explains it.
+# The hardened pipeline for GitLab CI/CD. If everyone who can push a branch is trusted with the servers,
+# gitlab-ci-simple.yml is enough. Matriarch's docs/pipelines.md explains both.
 #
 # A merge request gets its plan as a comment. On the main branch, a person starts the apply manually. A scheduled
-# pipeline (Build > Pipeline schedules) fails if the cluster has drifted from the manifest or is unhealthy.
+# pipeline for the main branch (Build > Pipeline schedules) renews the certificates that are due, and fails if the
+# cluster has drifted from the manifest or is unhealthy.
 #
 # Someone who can only push a branch cannot run commands in a job that holds an SSH key, and only the manual job
 # holds the SSH key for the servers. These guarantees depend on the following project settings:
@@ -27,11 +29,12 @@
 #     COMMENT_TOKEN        Masked. A project access token with the api scope and the Reporter role. With a higher
 #                          role, the token could merge.
 #     DATABASE_PLAN_KEY    Type file, protected. The SSH key that can only request the plan of the main branch.
+#     DATABASE_RENEW_KEY   Type file, protected. The SSH key that can only request the renewal of certificates.
 #     DATABASE_SSH_KEY     Type file, protected, limited to the `database` environment. The SSH key for the servers.
 #     DATABASE_HOST_KEYS   Type file. The host keys of the plan host and the servers, in known_hosts format.
 #     The secrets that the manifest names, such as SUPERUSER_PASSWORD: masked, protected, and limited to the
 #     `database` environment.
-stages: [propose, plan, apply]
+stages: [propose, renew, plan, apply]
 
 default:
   timeout: 10 minutes
@@ -73,6 +76,19 @@ propose:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
 
+# The plan host renews the certificates that are due. This job has neither the servers' SSH key nor the CA's secret,
+# so it needs no approval.
+renew:
+  stage: renew
+  tags: [database]
+  timeout: 35 minutes
+  script:
+    - ssh-agent sh -ec 'ssh-add -q - <"$DATABASE_RENEW_KEY"; ssh -nT "$DATABASE_LOOKOUT"'
+  rules:
+    - if: >-
+        $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_COMMIT_REF_PROTECTED == "true"
+        && $CI_PIPELINE_SOURCE == "schedule"
+
 # Exits with 2 if the cluster has drifted from the manifest, and with 1 if something is down or unreachable.
 # Anyone who can push a branch can schedule a pipeline for it, so this job also treats the manifest as unreviewed.
 # Secrets are not compared.
@@ -85,6 +101,8 @@ drift:
       ssh-agent sh -ec 'ssh-add -q - <"$DATABASE_LOOK_KEY"; ssh -T "$DATABASE_LOOKOUT"'
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
+      # A certificate that is due counts as drift, so this job follows the renewal. Run even if the renewal has failed.
+      when: always
 
 # The plan host plans the main branch with its own copy of the secrets. This job has none of them.
 plan:

@@ -7,7 +7,7 @@ cluster.yaml:
     superuser: { env: null, command: [sh, -c, ssh-add -L >/run/ran; echo a-long-password] }
 world: { applied: main.yaml }
 run: >-
-  sh -c 'play github-actions pull-request fork schedule; play gitlab-ci merge-request push schedule;
+  sh -c 'play github-actions pull-request fork drift; play gitlab-ci merge-request push branch-schedule;
   cat comments.json; test -e /run/ran || echo nothing ran'
 has: nothing ran
 check: >-
@@ -45,3 +45,20 @@ world:
 run: sh -c 'play github-actions merge; play gitlab-ci merge'
 check: >-
   re.findall("== (.*) ended with (.)", out) == [("plan", "1")] * 2
+---
+# The sed teaches the staged docker that Patroni loads its certificate.
+right: A scheduled run renews the certificates and reports drift. It uses nothing from a merge that is not approved yet.
+main.yaml: &tls { haproxy: null, secrets: { authority: { env: AUTHORITY_SECRET } }, tls: { ca: managed } }
+cluster.yaml:
+  <<: *tls
+  postgres: { environment: { TZ: UTC } }
+  secrets: { authority: { command: [sh, -c, touch /run/ran] } }
+world: { applied: main.yaml, certificates: true, servers: { a: { certificate: 20 }, b: { certificate: 20 }, c: { certificate: 20 } } }
+run: >-
+  sh -c 'sed -i "2i case \$* in *get_server_certificate*) exit 0 ;; esac" /run/twin/bin/docker;
+  play github-actions schedule; play gitlab-ci schedule; test -e /run/ran || echo nothing ran;
+  for n in 1 2 3; do ssh 192.0.2.$n openssl x509 -noout -checkend 6912000 -in /opt/shop/tls/server.pem; done'
+has: nothing ran
+check: >-
+  re.findall("== (.*) ended with (.)", out) == [("renew", "0"), ("drift", "2")] * 2
+  and out.count("Certificate will not expire") == 3
