@@ -286,7 +286,7 @@ groups:
           description: >-
             Clients that verify the certificate cannot connect while it is expired or invalid. Run
             `matriarch status` for the cause, and `matriarch explain certificate` for the related problem
-            codes.
+            codes. `matriarch renew` renews the certificates that are due or have expired.
           runbook_url: 'docs/problems.md#kind-certificate'
       - alert: CertificateEnds
         expr: max_over_time(matriarch_concern{kind="certificate"}[4m]) == 2 and matriarch_concern{kind="certificate"} > 0
