@@ -6,43 +6,61 @@ extension LabTests {
     /// README's first screen, typed by somebody who has three servers and has read nothing else.
     /// `.ci/run` types its `make` lines.
     @Suite(.serialized) struct FirstScreenTests {
-        @Test("README's lines make a cluster from three empty servers, and lead to its database")
+        @Test("README's commands lead to a first row over verified TLS, and destroy leaves nothing")
         func ownServers() throws {
             let page = try String(
                 contentsOf: Repository.root.appending(path: "README.md"), encoding: .utf8)
-            let lines = page.matches(of: /(?m)^    (matriarch [a-z].*?)(  +#.*)?$/).map(\.1)
+            var lines = page.matches(of: /(?m)^    ((?:matriarch [a-z]|psql ).*?)(  +#.*)?$/)
+                .map { String($0.1) }
             try #require(
-                lines.map { $0.split(separator: " ")[1] } == ["init", "plan", "apply", "psql"])
-            var typed = lines.map { $0.replacing("matriarch ", with: #""$MATRIARCH" "#) }
+                lines.map { $0.replacing("matriarch ", with: "").prefix { $0 != " " } }
+                    == ["init", "apply", "connect", "psql"])
             for node in ["node-1", "node-2", "node-3"] {
-                let server = try #require(typed[0].firstRange(of: "SERVER"))
-                typed[0].replaceSubrange(server, with: node)
+                lines[0] = lines[0].replacing("SERVER", with: node, maxReplacements: 1)
             }
             try Lab.lab("up", "three")
             try Lab.lab("reset", "three")
             // Other tests have a cluster of another name.
             defer { _ = try? Lab.lab("reset", "three") }
-            let outcome = try run(
-                "Tests/Lab/as-user",
-                [
-                    "sh", "-c",
-                    """
-                    set -eu
-                    rm -rf "$FOLDER"; mkdir -p "$FOLDER"; cd "$FOLDER"
-                    \(typed[0]) > init.txt 2>&1 || { cat init.txt; exit 1; }
-                    eval "$(grep '^ *export ' init.txt)"
-                    # The lab's registry has other versions.
-                    sed -i "s#quay.io/coreos/etcd:v[0-9.]*#\(Images.etcd)#" cluster.yaml
-                    \(typed[1])
-                    \(typed[2]) --yes
-                    echo "SELECT 'it ' || 'answers'" | \(typed[3])
-                    """,
-                ],
-                environment: [
-                    "MATRIARCH": Repository.program,
-                    "FOLDER": Repository.state.appending(path: "first-screen").path,
-                ])
-            #expect(outcome.status == 0 && outcome.output.contains("it answers"), "\(outcome.text)")
+            let folder = Repository.state.appending(path: "first-screen")
+            try? FileManager.default.removeItem(at: folder)
+            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+            let programs = URL(filePath: Repository.program).deletingLastPathComponent().path
+            // Each command runs in a new shell, as from a new terminal.
+            func type(_ line: String) throws -> String {
+                let outcome = try run(
+                    "Tests/Lab/as-user",
+                    [
+                        "env", "-i", "-C", folder.path, "PATH=\(programs):/usr/bin:/bin", "sh",
+                        "-ec", line,
+                    ])
+                try #require(outcome.status == 0, "\(line): \(outcome.text)")
+                return outcome.output
+            }
+            let before = try run("Tests/Lab/snapshot", []).output
+            _ = try type(lines[0])
+            _ = try type(lines[1] + " --yes")
+            #expect(try type(lines[2]).contains("sslmode=verify-full"))
+            #expect(try type(lines[3]) == "SELECT 1\n")
+            _ = try type("matriarch plan --detailed-exitcode")
+            _ = try type("matriarch destroy --accept data-loss --yes")
+            let after = try run("Tests/Lab/snapshot", []).output
+            let changed = Set(before.split(separator: "\n"))
+                .symmetricDifference(after.split(separator: "\n"))
+            #expect(before.contains("node-3 file /etc/passwd") && changed.sorted() == [])
+        }
+    }
+
+    /// `init` with every feature, real database drivers through a switchover, and `destroy`.
+    @Suite(.serialized) struct FirstHourTests {
+        @Test("a cluster from init works with four drivers, and can be destroyed without a trace")
+        func everyFeature() throws {
+            defer { _ = try? Lab.lab("reset", "three") }
+            let child = try Child(
+                Repository.root.appending(path: "Tests/Lab/first-hour").path, [],
+                environment: ["MATRIARCH": Repository.program], limit: .seconds(3600))
+            let outcome = child.wait()
+            #expect(outcome.status == 0, "\(outcome.text.suffix(8000))")
         }
     }
 }

@@ -7,37 +7,6 @@ extension LabTests {
     @Suite(.serialized) struct RolesTests {
         private static let host = "172.30.0.11"
 
-        @Test("the lines of docs/start.md lead from empty servers to an application's own login")
-        func firstApplication() throws {
-            let page = try Page("start", for: Manifest.three())
-            try Lab.lab("up", "three")
-            try Lab.lab("reset", "three")
-            defer { _ = try? Lab.lab("reset", "three") }
-            let sample = try page.block("$ matriarch init").components(separatedBy: "\n")[0]
-            let start = String(sample.dropFirst(2)).replacing("root@203.0.113.1", with: "node-")
-            let script = """
-                set -eu
-                matriarch() { "$MATRIARCH" "$@"; }
-                add() { printf '%s\\n' "$2" | sed 's/^/  /' | sed -i "/^$1:/r /dev/stdin" cluster.yaml; }
-                cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT
-                \(start) > init.txt 2>&1 || { cat init.txt; exit 1; }
-                eval "$(grep '^ *export ' init.txt)"
-                add postgres '\(try page.block("databases:"))'
-                add secrets '\(try page.block("app:"))'
-                \(try page.block("export"))
-                # The lab's registry has other versions.
-                sed -i "s#quay.io/coreos/etcd:v[0-9.]*#\(Images.etcd)#" cluster.yaml
-                \(try page.block("matriarch apply")) --yes
-                \(try page.block("PGPASSWORD").replacing("10.0.0.", with: "172.30.0.1")) -At \\
-                  -c 'create table own ()' -c "select user || ' has ' || length(gen_salt('bf'))"
-                matriarch plan cluster.yaml --detailed-exitcode
-                """
-            let outcome = try run(
-                "Tests/Lab/as-user", ["sh", "-c", script],
-                environment: ["MATRIARCH": Repository.program])
-            #expect(outcome.status == 0 && outcome.output.contains("app has 29"), "\(outcome.text)")
-        }
-
         private var hasBackups = false
 
         /// With a pooler, and the role `shop` that owns its database.

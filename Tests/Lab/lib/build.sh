@@ -28,6 +28,21 @@ edoburu/pgbouncer:v1.26.1-p0=$PREFIX/pgbouncer:v1.26.1-p0
 TXT
 }
 
+# The tags that `matriarch init` writes, as further names of the images above, so that its manifests need no edit.
+published_for_init() {
+    cat <<TXT
+coreos/etcd:v3.5.33=$PREFIX/etcd:v3.5.16
+postgrest/postgrest:v14.18=$PREFIX/rest:v14.12
+supabase/gotrue:v2.197.0=$PREFIX/auth:v2.186.0
+supabase/realtime:v2.148.3=$PREFIX/realtime:v2.78.15
+supabase/storage-api:v1.89.12=$PREFIX/storage:v1.44.2
+kong/kong:3.9.3=$PREFIX/gateway:2.8.1
+supabase/postgres-meta:v0.100.0=$PREFIX/meta:v0.95.2
+supabase/studio:2026.11.02-sha-a05e7ec=$PREFIX/studio:2026.02.16
+TXT
+    [ "$AGE" != today ] || echo "edoburu/pgbouncer:v1.26.1-p0=$PREFIX/pgbouncer:v1.24.1-p1"
+}
+
 published_spilo() {
     cat <<TXT
 zalando/spilo-17:4.0-p2=$PREFIX/spilo:4.0-p2
@@ -166,7 +181,7 @@ build_services() {
         image "$name" supabase services:trixie --target "$service" --build-arg "SERVICE=$service" \
             --build-arg "VERSION=${name#*:}" --build-arg "TOOLS=$(tools_of "$service")" || return 1
     done
-    network_up && registry_up && publish "$(published_services)"
+    network_up && registry_up && publish "$(published_services; published_for_init)"
 }
 
 services_image() { image "services:$1" services "base:$1" --build-arg "SUITE=$1"; }

@@ -51,6 +51,8 @@ CMD ["node", "dist/start/server.js"]
 FROM stand-in AS gateway
 ARG VERSION
 ENV ASSET=ce KONG_VERSION=$VERSION
+# The name that Kong 3 uses.
+RUN ["ln", "-s", "/usr/local/bin/docker-entrypoint.sh", "/entrypoint.sh"]
 USER 100
 ENTRYPOINT ["/docker-entrypoint.sh"]
 EXPOSE 8000 8443 8001 8444
