@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/manifest.schema.json
 # The lab's default cluster, with every feature enabled: TLS, the firewall, the pooler, declared roles,
-# encrypted backups, synchronous replication and Supabase. The demo and the main test job run on
+# encrypted backups, synchronous replication and Supabase. The main test job runs on
 # it. The secrets are in Tests/Lab/.state/secrets.env. The members are not pinned, so that tests can scale
 # the cluster, and they use an older image, so that tests can update it.
 apiVersion: matriarch/v1
