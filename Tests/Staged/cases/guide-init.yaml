@@ -15,8 +15,10 @@ world:
   secrets: false
   servers:
     db-1: { address: 203.0.113.11, private: 10.0.0.1 }
+    db-2: { address: 203.0.113.12, private: 10.0.0.2 }
+    db-3: { address: 203.0.113.13, private: 10.0.0.3 }
 run: >-
-  sh -c 'mkdir db; matriarch init root@203.0.113.11 --name shop --supabase -o db/cluster.yaml && stat -c "mode %a" db/shop.secrets.env &&
+  sh -c 'mkdir db; matriarch init root@203.0.113.11 root@203.0.113.12 root@203.0.113.13 --name shop --supabase -o db/cluster.yaml && stat -c "mode %a" db/shop.secrets.env &&
   git init -q . && git check-ignore db/shop.secrets.env && matriarch validate --strict db/cluster.yaml && matriarch plan db/cluster.yaml'
 has: [mode 600, "^db/shop.secrets.env", bootstrap the cluster]
 lacks: ["[0-9a-f]{48}", "^Blockers", eyJ]
