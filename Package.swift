@@ -60,13 +60,12 @@ let package = Package(
         .systemLibrary(
             name: "CCrypto", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
         .target(name: "CShims", dependencies: ["CSSH2", "CCurl"]),
-        .target(name: "CScrypt"),
 
         // One safe wrapper a library.
         library("LibYAML", ["CLibYAML"]),
         library("LibCurl", ["CCurl", "CShims"]),
         library("LibSSH2", ["CSSH2", "CShims"]),
-        library("LibCrypto", ["CCrypto", "CScrypt"]),
+        library("LibCrypto", ["CCrypto"]),
         tests(of: "LibYAML", ["LibYAML"]),
         tests(of: "LibCurl", ["LibCurl", "TestWebServer"]),
         tests(of: "LibCrypto", ["LibCrypto"]),

@@ -1,5 +1,4 @@
 import CCrypto
-import CScrypt
 import Synchronization
 
 /// Digests and random bytes of the system's libcrypto. Everything but `randomBytes` is pure.
@@ -51,20 +50,6 @@ package enum Digest {
                     == 1
             }
         }
-    }
-
-    /// What `scrypt` gives, in an eighth of the memory and in more time. libcrypto has no such way.
-    package static func smallScrypt(
-        _ password: some Sequence<UInt8>, salt: some Sequence<UInt8>, cost: UInt64
-    ) -> [UInt8] {
-        precondition((2...16384).contains(cost) && cost.nonzeroBitCount == 1, "no cost of scrypt")
-        let (password, cost, step) = (Array(password), UInt32(cost), UInt32(8))
-        var block = pbkdf2(password, salt: Array(salt), rounds: 1, size: 1024)
-        oneScrypt.withLock { _ in
-            var room = [UInt32](repeating: 0, count: Int(max(1, cost / step)) * 256)
-            unsafe matriarch_romix(&block, cost, step, &room)
-        }
-        return pbkdf2(password, salt: block, rounds: 1)
     }
 
     /// Plans that are made side by side would each take its memory.

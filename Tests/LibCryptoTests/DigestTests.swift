@@ -40,21 +40,6 @@ struct DigestTests {
                 == "7023bdcb3afd7348461c06cd81fd38ebfda8fbba904f8e3ea9b543f6545da1f2")
     }
 
-    @Test(
-        "scrypt in little memory must give what libcrypto gives, or a controller has other plan ids"
-    )
-    func smallScrypt() {
-        for (index, length) in [0, 1, 31, 63, 64, 65, 200, 1000, 4097].enumerated() {
-            let password = (0..<length).map { UInt8(truncatingIfNeeded: $0 * 131 + length) }
-            let salt = password.reversed().prefix(index * 9 + 1)
-            for cost: UInt64 in index == 2 ? [16384] : [2, 4, 8, 16, 256] {
-                #expect(
-                    Digest.smallScrypt(password, salt: salt, cost: cost)
-                        == Digest.scrypt(password, salt: salt, cost: cost))
-            }
-        }
-    }
-
     @Test("an empty key is an empty key, not the key of the call before")
     func emptyKey() {
         _ = Digest.hmacSHA256(key: "other".utf8, message: "x".utf8)

@@ -10,20 +10,14 @@ package final class ContentKey: Sendable {
     private let cluster: ClusterName
     private let secrets: Secrets
     private let cost: UInt64
-    private let sparesMemory: Bool
     /// Made when first needed: most plans write no file with a secret.
     private let key = Mutex<[UInt8]?>(nil)
 
-    /// - Parameters:
-    ///   - cost: as `Digest.scrypt` has it; less for worlds whose secrets are none.
-    ///   - sparesMemory: the key is the same, and takes longer.
-    package init(
-        _ cluster: ClusterName, _ secrets: Secrets, cost: UInt64 = 16384, sparesMemory: Bool = false
-    ) {
+    /// - Parameter cost: as `Digest.scrypt` has it; less for worlds whose secrets are none.
+    package init(_ cluster: ClusterName, _ secrets: Secrets, cost: UInt64 = 16384) {
         self.cluster = cluster
         self.secrets = secrets
         self.cost = cost
-        self.sparesMemory = sparesMemory
     }
 
     @Sendable func fingerprint(_ content: ResolvedText) -> String {
@@ -40,10 +34,7 @@ package final class ContentKey: Sendable {
             let all = secrets.values.sorted { $0.key < $1.key }
                 .map { "\($0.key)=\($0.value.reveal())\0" }.joined()
             let salt = "matriarch plan \(cluster)".utf8
-            let made =
-                sparesMemory
-                ? Digest.smallScrypt(all.utf8, salt: salt, cost: cost)
-                : Digest.scrypt(all.utf8, salt: salt, cost: cost)
+            let made = Digest.scrypt(all.utf8, salt: salt, cost: cost)
             key = made
             return made
         }

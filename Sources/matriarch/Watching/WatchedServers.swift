@@ -37,9 +37,7 @@ struct WatchedServers: WatchedWorld {
             let servers = try ActingSession.open(desired)
             let world = WatchedServers(
                 entry: cluster.entry, secrets: secrets, authoritySecrets: authoritySecrets,
-                key: (secrets ?? authoritySecrets).map {
-                    ContentKey(desired.name, $0, sparesMemory: true)
-                },
+                key: (secrets ?? authoritySecrets).map { ContentKey(desired.name, $0) },
                 servers: servers, notes: "\(folder)/\(desired.name).json", loop: loop)
             let isProofDue = await watcher.round(order, in: world)
             await servers.reading.close()
