@@ -43,16 +43,6 @@ package struct Report: Equatable, Sendable {
     package static let nothingToDo = Report(outcome: .nothingToDo, steps: [], duration: .zero)
 }
 
-/// What became of the effects of one action.
-package enum ActOutcome: Equatable, Sendable {
-    case succeeded
-    /// Nothing was begun: it may be tried again, after its guards.
-    case notStarted(String)
-    case failed(String)
-    /// It may have taken effect, now or later: it has to be looked at.
-    case unknown(String)
-}
-
 /// What happens during a run, for people and for machines that watch it.
 package enum Event: Equatable, Sendable {
     /// The number of steps ahead.

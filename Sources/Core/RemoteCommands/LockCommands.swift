@@ -124,12 +124,6 @@ package enum LockCommands {
             "hold the lock", preluded: text, input: .plain(line + "\n"), limit: .seconds(30))
     }
 
-    package static func question(in project: Project, on node: NodeName) -> Question<LockState> {
-        Question(on: node, within: .seconds(30), read: { try LockState($0) }) {
-            try look(in: project)
-        }
-    }
-
     /// Who holds the lock: `held` and the holder's three lines; `working` and a line of process and
     /// summary for each command of an earlier holder that still runs (none where only what a command
     /// began does); or `free`.

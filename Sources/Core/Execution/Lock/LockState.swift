@@ -109,3 +109,11 @@ package struct Unlocking: Equatable, Sendable {
         }
     }
 }
+
+extension LockCommands {
+    package static func question(in project: Project, on node: NodeName) -> Question<LockState> {
+        Question(on: node, within: .seconds(30), read: { try LockState($0) }) {
+            try look(in: project)
+        }
+    }
+}

@@ -21,3 +21,13 @@ package protocol EffectSource: Sendable {
     /// - Parameter observed: read right before the act.
     func effects(of action: Action, seeing observed: Observed) throws(MissingFact) -> [Effect]
 }
+
+/// What became of the effects of one action.
+package enum ActOutcome: Equatable, Sendable {
+    case succeeded
+    /// Nothing was begun: it may be tried again, after its guards.
+    case notStarted(String)
+    case failed(String)
+    /// It may have taken effect, now or later: it has to be looked at.
+    case unknown(String)
+}

@@ -1,0 +1,32 @@
+/// One thing that has to hold of a cluster, with what was measured.
+package struct Promise: Equatable, Sendable {
+    package enum Verdict: String, Sendable {
+        case holds = "ok"
+        case broken = "no"
+        /// It could not be looked at.
+        case unknown = "?"
+    }
+    package var code: ProblemCode
+    package var name: String
+    package var verdict: Verdict
+    package var measured: String
+    /// The next thing to do, where it does not hold.
+    package var remedy: String?
+
+    package init(
+        code: ProblemCode, _ name: String, _ verdict: Verdict, _ measured: String,
+        remedy: String? = nil
+    ) {
+        self.code = code
+        self.name = name
+        self.verdict = verdict
+        self.measured = measured
+        self.remedy = verdict == .holds ? nil : remedy
+    }
+}
+
+/// Identifies a check that `verify` runs on a server, so that it can be reported when the server does not answer.
+package struct Trial: Hashable, Sendable {
+    package var code: ProblemCode
+    package var name: String
+}
