@@ -23,7 +23,9 @@ from measure import BenchError, run_main, verdict
 
 PLACE = "127.0.0.1:9817"
 # By the number of clusters.
-MEMORY_BARS = {10: 30 << 20}
+MEMORY_BARS = {10: 64 << 20}
+# Memory that grows from round to round shows only after several of them.
+ROUNDS = {10: 12}
 ROOM = 1 << 30
 ROUND_BAR = 300
 
@@ -56,13 +58,13 @@ def fleet(count):
     return folder
 
 
-def counted(pattern):
-    """How many metrics begin so."""
+def metrics(pattern):
+    """The lines of the metrics that begin so."""
     try:
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        return len(re.findall(f"(?m)^matriarch_{pattern}", opener.open(f"http://{PLACE}/metrics").read().decode()))
+        return re.findall(f"(?m)^matriarch_{pattern}.*", opener.open(f"http://{PLACE}/metrics").read().decode())
     except OSError:
-        return 0
+        return []
 
 
 @contextlib.contextmanager
@@ -97,9 +99,9 @@ def uncached(folder):
 
 
 def measure(count, group):
-    folder = fleet(count)
+    folder, rounds = fleet(count), ROUNDS.get(count, 1)
     with open(f"{folder}/policy", "w") as file:
-        file.write("apiVersion: matriarch/v1\nkind: Policy\nevery: 1h\n")
+        file.write(f"apiVersion: matriarch/v1\nkind: Policy\nevery: {'10s' if rounds > 1 else '1h'}\n")
     words = [*uncached(folder), "watch", folder, "--listen", PLACE, "--state", f"{folder}/state", "--policy", f"{folder}/policy"]
     start = time.monotonic()
     with open(f"{folder}/log", "w") as log:
@@ -108,18 +110,22 @@ def measure(count, group):
              f"{folder}/hosts", *words],
             env=dict(os.environ, **lab.secrets()), stdout=log, stderr=log)
     try:
-        while counted("watch_look_timestamp_seconds{") < count:
+        # Each observation of a cluster changes its timestamp, and so adds a line.
+        looks, wall = set(), None
+        while len(looks) < count * rounds:
             if process.poll() == -signal.SIGKILL:
                 return None
-            if process.poll() is not None or time.monotonic() - start > 60 + 3 * count:
+            if process.poll() is not None or time.monotonic() - start > (60 + 3 * count) * rounds:
                 raise BenchError(f"not all clusters were looked at; see {folder}/log")
             time.sleep(count / 60)
-        wall = time.monotonic() - start
+            looks.update(metrics("watch_look_timestamp_seconds{"))
+            if wall is None and len(looks) >= count:
+                wall = time.monotonic() - start
         with open(f"/proc/{process.pid}/stat") as file:
             cpu = sum(map(int, file.read().split()[13:15])) / os.sysconf("SC_CLK_TCK")
         with open(f"/proc/{process.pid}/status") as file:
             peak, now = (int(size) / 1024 for size in re.findall(r"(?:VmHWM|RssAnon):\s+(\d+)", file.read()))
-        return wall, cpu, now, peak, counted("healthy{.* 1$")
+        return wall, cpu / rounds, now, peak, len(metrics("healthy{.* 1$"))
     finally:
         process.terminate()
         process.wait()
@@ -139,6 +145,7 @@ def main():
             with memory_limit(limit) as group:
                 figures = measure(count, group)
             holds = figures is not None and figures[0] <= ROUND_BAR and figures[3] <= limit / 2**20
+            holds = holds and (count not in MEMORY_BARS or figures[4] == count)
             kept = kept and holds
             told = "{:.0f} s, of them {:.1f} s of its own processor time; {:.0f} MiB of its own, {:.0f} MiB at most with its files;" \
                 " {} seen as healthy".format(*figures) if figures else "killed"
