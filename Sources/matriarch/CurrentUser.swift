@@ -8,7 +8,7 @@ extension Author {
     static func current(for entry: ManifestFiles.Entry) throws -> Author {
         Author(
             apply: try Moment.identifier(), who: Person.name, process: Int(getpid()),
-            actor: Person.actor, manifestDigest: entry.digest,
+            actor: Person.actor.map(Initiator.person), manifestDigest: entry.digest,
             commit: Person.commit(in: entry.folder), version: Version.text)
     }
 }

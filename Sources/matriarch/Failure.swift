@@ -55,9 +55,22 @@ func about<Result>(
 ) async throws -> Result {
     do {
         return try await body()
-    } catch let refusal as Refusal {
-        throw Failure(refusal, about: cluster)
-    } catch let unknown as UnknownName {
-        throw Failure("\(cluster): \(unknown.text)", ending: .refused)
+    } catch {
+        throw described(error, about: cluster)
+    }
+}
+
+/// Turns the errors of `Core` into a `Failure`, and leaves other errors as they are.
+private func described(_ error: any Error, about cluster: ClusterName) -> any Error {
+    switch error {
+    case let refusal as Refusal: Failure(refusal, about: cluster)
+    case let unknown as UnknownName: Failure("\(cluster): \(unknown.text)", ending: .refused)
+    case let refusal as ProcedureRefusal:
+        Failure(
+            ["\(cluster): \(refusal.text)"] + refusal.details,
+            ending: refusal.needsDecision ? .refused : .error)
+    case let several as ProcedureErrors:
+        Failure(several.errors.map { described($0, about: cluster) })
+    default: error
     }
 }

@@ -6,7 +6,7 @@ struct ApplyHistoryTests {
     private func record(_ apply: String, at start: String = "2026-11-24T18:21:33Z") -> ApplyRecord {
         ApplyRecord(
             author: Author(
-                apply: apply, who: "ada@laptop", actor: "octo", manifestDigest: "ab12",
+                apply: apply, who: "ada@laptop", actor: .person("octo"), manifestDigest: "ab12",
                 commit: "c0ffee", version: "0.1.0"),
             cluster: "shop", plan: "1f9a3c0b12ab", stepCount: 2, startedAt: start)
     }

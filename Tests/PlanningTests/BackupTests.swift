@@ -259,7 +259,7 @@ struct BackupTests {
         let look = try Look(world.desired, nil, world.observed, options: PlanOptions())
         return .restored(
             Goal.Restore(
-                to: "1970-01-01T02:00:00Z", from: nil, isRepeated: isRepeated, in: look))
+                to: .time("1970-01-01T02:00:00Z"), isRepeated: isRepeated, in: look))
     }
 
     /// It counted as stopped, and the restore ended half-way: its container still used the data.
@@ -368,7 +368,7 @@ struct BackupTests {
         let look = try Look(world.desired, nil, world.observed, options: PlanOptions())
         for (size, blockers) in [(4, 0), (40, 3)] {
             let restore = Goal.Restore(
-                to: "1970-01-01T02:00:00Z", from: nil, of: .mebibytes(Int64(size) << 10), in: look)
+                to: .time("1970-01-01T02:00:00Z"), of: .mebibytes(Int64(size) << 10), in: look)
             #expect(try world.plan(for: .restored(restore)).blockers.count == blockers)
         }
     }
@@ -402,7 +402,7 @@ struct BackupTests {
             let docker = "docker() { [ \"$1\" = inspect ] && echo true; }\n"
             return try Running(["/bin/sh", "-c", docker + command.script.text]).end()
         }
-        let second = try run(copy.keep(as: "restored", at: "latest", from: nil))
+        let second = try run(copy.keep(as: "restored", at: .latest, from: .current))
         #expect(second.status == 1)
         #expect(
             second.errors == """

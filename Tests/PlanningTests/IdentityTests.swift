@@ -18,7 +18,7 @@ import Testing
             world.change(container: member, on: node) { container in
                 container.managedBy = nil
                 for index in container.mounts.indices
-                where container.mounts[index].target == DataPlace.memberData {
+                where container.mounts[index].target == Spilo.paths.volume {
                     container.mounts[index].source = .volume("pgdata")
                 }
             }

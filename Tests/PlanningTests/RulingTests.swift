@@ -98,7 +98,7 @@ struct RulingTests {
             { $0.desired.nodes[0].ssh.knownHostsIdentity = "hosts (SHA-256 0123456789abcdef)" },
             { $0.manifest = "edited, with the same steps" },
             { try $0.approve(ago: 8 * 86_400) }, { try $0.approve(ago: -86_400) },
-            { try $0.record("completed", actor: Hearing.actor + ", approved by ada") },
+            { try $0.record("completed", actor: .controller(approvedBy: "ada")) },
             { $0.handicap = "No." },
             { try $0.record("completed", actor: nil, manifest: "before a comment") },
         ]
@@ -126,7 +126,14 @@ struct RulingTests {
             ("did not finish", { try $0.record("interrupted", actor: nil) }),
             ("has stopped", { try $0.record("completed", actor: nil, steps: ["stop:postgres-1"]) }),
             ("another manifest", { try $0.record("completed", actor: nil, manifest: "other") }),
-            ("twice", { for _ in 0..<2 { try $0.record("completed", actor: Hearing.actor) } }),
+            (
+                "twice",
+                {
+                    for _ in 0..<2 {
+                        try $0.record("completed", actor: .controller(approvedBy: nil))
+                    }
+                }
+            ),
         ]
         for (words, happens) in rows {
             var doubted = try update()
@@ -146,13 +153,13 @@ struct RulingTests {
     func forged() throws {
         var stopped = try update()
         try stopped.record("completed", actor: nil, steps: ["stop:postgres-1"], ago: 60)
-        try stopped.record("completed", actor: Hearing.actor + ", approved by ada")
+        try stopped.record("completed", actor: .controller(approvedBy: "ada"))
         try stopped.record("completed", actor: nil)
         stopped.applies[2].record.plan = "that of the stop"
         let (stop, later) = (stopped.applies[2].record, stopped.applies.prefix(2).map(\.record))
         var (harmless, own) = (stop, stop)
         harmless.ending?.steps = []
-        own.author.actor = Hearing.actor
+        own.author.actor = .controller(approvedBy: nil)
         func ruling(_ histories: [ApplyRecord]...) throws -> Ruling {
             let lines = histories.map {
                 Array($0.map(\.json.canonicalText).joined(separator: "\n").utf8)

@@ -6,7 +6,9 @@ import LibYAML
 /// docs/tests.md has the format.
 struct Scenario {
     /// What a part may ask for.
-    enum Answer: String, CaseIterable { case plan, details, concerns, status, verify, transition }
+    enum Answer: String, CaseIterable {
+        case plan, details, concerns, status, verify, transition, procedure
+    }
 
     /// In words, for whoever wrote the file.
     struct Mistake: Error, CustomStringConvertible { var description: String }

@@ -5,7 +5,7 @@ import TestCluster
 struct Stage {
     /// The keys of a part that `play` knows.
     static let changes = [
-        "from", "applied", "leader", "secrets", "manifest", "seen", "command", "later",
+        "from", "applied", "leader", "secrets", "manifest", "seen", "stored", "command", "later",
     ]
 
     private var manifest: JSONValue
@@ -14,6 +14,9 @@ struct Stage {
     private var options = PlanOptions()
     /// As it is once the steps' turn comes.
     private var then: World?
+    private var restore: RestoreScript?
+    /// The lineages in object storage, as the archive program lists them.
+    private var stored = JSONValue.array([])
 
     /// All as `Golden/cluster.yaml` has it. Most scenarios begin so.
     static let healthy = Result { try Stage() }
@@ -36,6 +39,8 @@ struct Stage {
     }
 
     mutating func play(_ part: [String: JSONValue]) throws {
+        // A procedure outlives a change of the whole cluster.
+        let (restore, stored) = (restore, stored)
         if let name = part["from"]?.string {
             self = try Stage.healthy.get()
             for part in try Scenario(name).parts { try play(part) }
@@ -44,6 +49,7 @@ struct Stage {
             let leader = part["leader"]?.string.map { MemberName($0) }
             self = try Stage(part["applied"] ?? .object([:]), leader: leader ?? "postgres-1")
         }
+        (self.restore, self.stored) = (restore, part["stored"] ?? stored)
         for (name, value) in part["secrets"]?.object ?? [:] {
             world.secrets.values[SecretName(name)] = Secret(value.plainText)
         }
@@ -110,13 +116,23 @@ struct Stage {
             let chosen = Goal.ChosenData(timeline: 1, end: 0x901_48A0, newest: 2)
             goal = .success(
                 .recovered(MemberName(names[1]), as: chosen, keepingAside: others))
+        case "restore" where names.first?.hasPrefix("--") == true:
+            restore = RestoreScript(names, accepted: options.accepted)
+            advanceRestore(look)
         case "restore":
-            let time = names.first ?? "latest"
-            goal = .success(.restored(Goal.Restore(to: time, from: nil, in: look)))
+            let target = RecoveryTarget(argument: names.first ?? "latest")
+            goal = .success(.restored(Goal.Restore(to: target, in: look)))
+        case "continue", "fail":
+            if words.first == "fail" { restore?.fail() }
+            advanceRestore(look)
         case "stop": goal = .success(.stopped)
         case "start": goal = .success(.working(nil))
         default: throw Scenario.Mistake(description: "no scenario knows the command \(words)")
         }
+    }
+
+    private mutating func advanceRestore(_ look: Look) {
+        if let next = restore?.advance(look, stored: stored) { goal = .success(next) }
     }
 
     /// - Parameter words: what is told has one of these in it; empty: all is told.
@@ -153,6 +169,7 @@ struct Stage {
             return ClusterStatus(look).text(.plain).split(
                 separator: "\n", omittingEmptySubsequences: false
             ).filter(isTold).joined(separator: "\n")
+        case .procedure: return (restore?.transcript ?? []).joined(separator: "\n")
         case .transition:
             return look.transition.map {
                 "\($0), for up to \(Transition.patience(world.observed).text)"

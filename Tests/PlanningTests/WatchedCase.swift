@@ -49,7 +49,7 @@ struct WatchedCase {
     }
 
     mutating func record(
-        _ outcome: String, actor: String?, manifest: String = "m", steps: [String] = [],
+        _ outcome: String, actor: Initiator?, manifest: String = "m", steps: [String] = [],
         ago: Int64 = 30
     ) throws {
         var author = Author(apply: "\(applies.count)", who: "ada@laptop", process: 1)

@@ -22,7 +22,8 @@ struct ArchitectureTests {
         "a pure folder has no clock, no randomness, no output and nothing to do either with",
         arguments: [
             "Core/Cluster", "Core/Concerns", "Core/Import", "Core/Manifest", "Core/Planning",
-            "Core/Parts", "Core/Problems", "Core/RemoteCommands", "Core/Rendering",
+            "Core/Parts", "Core/Problems", "Core/Procedures", "Core/RemoteCommands",
+            "Core/Rendering",
             "Core/Reporting", "Core/Rules",
             "Core/SSHConfiguration", "Core/Watching",
         ])
@@ -47,7 +48,6 @@ struct ArchitectureTests {
         let users: Set = [
             "Sources/matriarch/Commands/BackupCommands.swift",
             "Sources/matriarch/Commands/RestoreCommand.swift",
-            "Sources/matriarch/Commands/RestoreCommand+Cluster.swift",
             "Sources/matriarch/Commands/RestoreCommand+Copies.swift",
             "Sources/matriarch/Commands/RestoreCommand+Table.swift",
             "Sources/matriarch/Commands/VerifyCommand.swift",
@@ -72,6 +72,80 @@ struct ArchitectureTests {
                 "AuthorityCommand", "Blueprint", "Exposures", "Networks", "NewManifest",
                 "Observer+Places", "Promises", "WebQuestions",
             ])
+    }
+
+    @Test("dependencies point inward: the model and the planner name no type of the outer folders")
+    func direction() throws {
+        let outer = ["Engine", "Execution", "Reporting", "Watching"].map { "Sources/Core/\($0)/" }
+        let files = try sources(of: "Sources/Core")
+        var types: Set<Substring> = []
+        for file in files where outer.contains(where: file.path.hasPrefix) {
+            for line in file.text.split(separator: "\n") where line.first?.isLetter == true {
+                types.formUnion(Self.declaredType(in: line).map { [$0] } ?? [])
+            }
+        }
+        #expect(types.isSuperset(of: ["Engine", "Run", "PlanText", "Watcher"]))
+        let inner = files.filter { !outer.contains(where: $0.path.hasPrefix) }
+        for file in inner {
+            let lines = Self.code(in: file.text)
+            // A nested type of the same name is another type, also in the extensions of its owner.
+            let owner = inner.first { $0.path == file.path.prefix { $0 != "+" } + ".swift" } ?? file
+            let own = owner.text.split(separator: "\n").compactMap {
+                Self.declaredType(in: $0.drop(while: \.isWhitespace))
+            }
+            var named: Set<Substring> = []
+            for line in lines {
+                for word in line.split(whereSeparator: { !$0.isLetter && !$0.isNumber && $0 != "." }
+                ) {
+                    named.insert(word.prefix { $0 != "." })
+                }
+            }
+            let outerTypes = types.intersection(named).subtracting(own)
+            #expect(outerTypes.isEmpty, "\(file.path)")
+        }
+    }
+
+    private static func declaredType(in line: Substring) -> Substring? {
+        let words = line.split { " :<".contains($0) }.drop {
+            ["package", "final", "indirect"].contains($0)
+        }
+        let keywords: [Substring] = ["struct", "enum", "class", "protocol", "actor", "typealias"]
+        return words.first.map(keywords.contains) == true ? words.dropFirst().first : nil
+    }
+
+    /// The lines of a file without comments and string literals.
+    private static func code(in text: String) -> [Substring] {
+        var isInLiteral = false
+        return text.split(separator: "\n").compactMap { line in
+            let wasInLiteral = isInLiteral
+            if line.contains("\"\"\"") { isInLiteral.toggle() }
+            guard !wasInLiteral else { return nil }
+            let outside = line.split(separator: "\"", omittingEmptySubsequences: false).enumerated()
+                .filter { $0.offset.isMultiple(of: 2) }.map(\.element).joined(separator: " ")
+            return outside.split(separator: "//", maxSplits: 1, omittingEmptySubsequences: false)[0]
+        }
+    }
+
+    @Test("Spilo's paths and variables are spelled out only in its folder")
+    func image() throws {
+        let variables = [
+            "SCOPE", "SPILO_CONFIGURATION", "PGVERSION", "ETCD3_HOSTS", "PGROOT", "ALLOW_NOSSL",
+            "CRONTAB",
+        ]
+        let facts =
+            ["/home/postgres", "/etc/service/", "/a.tar.xz", "101:103"]
+            + variables.map { "\"\($0)\"" }
+        // scripts/lint-exempt.txt lists these two by path, and accepts no new path.
+        let pinned = ["/load_settings.py", "/compare_sorting.sh"]
+        let folder = Self.root.appending(path: "Sources")
+        for path in try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+        where [".swift", ".sh", ".py", ".sql"].contains(where: path.hasSuffix)
+            && !path.hasPrefix("Core/Parts/Postgres/Spilo/")
+            && !pinned.contains(where: path.hasSuffix)
+        {
+            let bytes = try Data(contentsOf: folder.appending(path: path))
+            #expect(facts.filter { bytes.range(of: Data($0.utf8)) != nil } == [], "\(path)")
+        }
     }
 
     @Test("a step stays as it was added, or is left out")
@@ -114,8 +188,6 @@ struct ArchitectureTests {
             "Sources/matriarch/Commands/BackupCommands.swift",
             // Locks the cluster for `backup load --clean`, once that was shown and agreed to.
             "Sources/matriarch/Commands/DumpCommands.swift",
-            // Makes the cluster anew that gets its data back, once its plan was shown and agreed to.
-            "Sources/matriarch/Commands/RestoreCommand+Cluster.swift",
         ]
         for file in try sources(of: "Sources/matriarch") where !allowed.contains(file.path) {
             for word in acting {

@@ -208,7 +208,7 @@ struct SetDataAsideTests {
 
     @Test("only the member that is restored may keep what a restore has brought")
     func words() throws {
-        let restore = RestoreData(member: "postgres-1", to: "latest", from: "75123")
+        let restore = RestoreData(member: "postgres-1", to: .latest, from: .system("75123"))
         #expect(
             try SetDataAside(member: "postgres-1", restore: restore).words == "all latest 75123")
         #expect(try SetDataAside(member: "postgres-2", restore: restore).words == "all")

@@ -305,7 +305,7 @@ struct BlueprintTests {
             "spilo:4.0": nil, "spilo-17-slim:1": 17, "spilo-:1": nil, "my/postgres-17:1": nil,
         ]
         for (image, version) in versions {
-            #expect(ImageReference(image).spiloVersion == version, "\(image)")
+            #expect(Spilo.image(ImageReference(image)).newestVersion == version, "\(image)")
         }
     }
 

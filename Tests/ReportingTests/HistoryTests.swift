@@ -37,7 +37,7 @@ struct HistoryTests {
         later.author.apply = "20261124T190000Z-00000000"
         later.startedAt = "2026-11-24T19:00:00Z"
         later.author.who = "runner@ci\u{1b}[31m"
-        later.author.actor = "octo"
+        later.author.actor = .person("octo")
         later.author.commit = nil
         return [started, ended, later]
     }

@@ -167,7 +167,7 @@ struct HostileReportsTests {
         let text = PlanJSON.render([PlanReport(Self.plan, in: Self.topology)])
         let record = ApplyRecord(
             author: Author(
-                apply: "a-1", who: Self.poison, actor: Self.poison, manifestDigest: "ab",
+                apply: "a-1", who: Self.poison, actor: .person(Self.poison), manifestDigest: "ab",
                 commit: Self.poison, version: "0.1.0"),
             cluster: Self.poison, plan: "ab", stepCount: 1, startedAt: "2026-11-24T15:20:01Z",
             ending: ApplyRecord.Ending(Self.report, at: "2026-11-24T15:20:01Z"))

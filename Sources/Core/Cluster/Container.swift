@@ -26,7 +26,7 @@ package struct ContainerSpec: Hashable, Sendable {
     /// Fields that Matriarch chose where the manifest is silent, by the names that differences have
     /// (`healthcheck`, `environment.SPILO_PROVIDER`). They do not count against a container that was
     /// made by hand.
-    package var chosen: Set<String> = []
+    package var chosen: Set<ContainerField> = []
     /// Variables that Matriarch gave once and no longer does. A container that has them is not
     /// recreated for that; they go when it is recreated for another reason.
     package var retired: Set<String> = []

@@ -38,7 +38,8 @@ package struct FileSpec: Hashable, Sendable {
     /// written anew for it.
     private static func isOfOtherVersions(_ line: ArraySlice<UInt8>) -> Bool {
         let text = line.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\"") }
-        return text.starts(with: "PGUSER_ADMIN".utf8) || text.starts(with: "PGPASSWORD_ADMIN".utf8)
+        return text.starts(with: Spilo.variables.adminUser.utf8)
+            || text.starts(with: Spilo.variables.adminPassword.utf8)
             || text.elementsEqual(OnlyForNewContainers.logging.utf8)
             || text.elementsEqual(OnlyForNewContainers.startInterval.utf8)
             || text.starts(with: OnlyForNewContainers.networkNames.utf8)

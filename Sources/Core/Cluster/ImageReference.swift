@@ -30,19 +30,3 @@ package struct ImageReference: Name {
         return last.contains(":") || last.contains("@") ? name : "\(name):latest"
     }
 }
-
-extension ImageReference {
-    /// `17` of `ghcr.io/zalando/spilo-17:4.0-p3`: the PostgreSQL major version that a Spilo image's
-    /// name tells.
-    package var spiloVersion: Int? {
-        let words = name.split(separator: "-", maxSplits: 2, omittingEmptySubsequences: false)
-        guard words.count > 1, words[0] == "spilo", words[1].utf8.allSatisfy(\.isDigit) else {
-            return nil
-        }
-        return Int(words[1])
-    }
-
-    /// Zalando's own image, or a mirror of it, by its name: `spilo-17` with any tag. What people build on it
-    /// has another name.
-    var isPlainSpilo: Bool { spiloVersion.map { name == "spilo-\($0)" } ?? false }
-}

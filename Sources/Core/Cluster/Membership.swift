@@ -33,7 +33,7 @@ extension Desired {
         if isKnown || postgres.members.contains(where: { $0.name.service == service }) {
             return true
         }
-        return container.environment["SCOPE"] != nil && container.isMadeLikeMember
+        return container.environment[Spilo.variables.scope] != nil && container.isMadeLikeMember
     }
 
     /// Whether a container of the project runs etcd: declared, or told a name or a peer address as
@@ -59,7 +59,7 @@ extension ObservedContainer {
     package var isMadeLikeMember: Bool {
         mounts.contains {
             !$0.isReadOnly
-                && ($0.target == "/home/postgres" || $0.target.hasPrefix("/home/postgres/"))
+                && ($0.target == Spilo.paths.home || $0.target.hasPrefix("\(Spilo.paths.home)/"))
         } || ports.contains { $0.container == 8008 }
     }
 }

@@ -51,14 +51,14 @@ extension ObservedContainer {
     var isToldDatabase: Bool {
         image.isOfPostgres
             || environment.keys.contains {
-                ["PATRONI_NAME", "PGPASSWORD_SUPERUSER"].contains($0)
+                ["PATRONI_NAME", Spilo.variables.superuserPassword].contains($0)
                     || $0.hasPrefix("PATRONI_POSTGRESQL_")
             }
     }
 
     /// Whether it may hold a cluster's data, recognised as a member or not.
     var runsDatabase: Bool {
-        let folders = ["/home/postgres", "/var/lib/postgresql", "/bitnami/postgresql"]
+        let folders = [Spilo.paths.home, "/var/lib/postgresql", "/bitnami/postgresql"]
         return isToldDatabase
             || mounts.contains { mount in
                 !mount.isReadOnly

@@ -141,4 +141,6 @@ package struct ObservedImage: Equatable, Sendable, Codable {
     package var id: String
     /// By which its registry knows it; `nil`: it came from none.
     package var digest: String?
+    /// `nil` unless it is a PostgreSQL image that describes itself.
+    package var facts: ImageFacts?
 }

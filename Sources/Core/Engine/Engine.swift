@@ -86,7 +86,7 @@ package struct Engine: Sendable {
         switch report.outcome {
         case .completed, .nothingToDo:
             // What a new image brings is for the databases to say.
-            let isRenewed = current.plan.steps.renewPostgres
+            let isRenewed = current.changesPostgresImage
             func look() async throws(Refusal) -> Look {
                 try await session.afterwards.lookAtRest(withExtensions: isRenewed) {
                     user.tell(.settling($0))

@@ -57,7 +57,9 @@ extension ClusterSearch {
     /// Of all etcd's in the project, those that keep Patroni's state.
     func etcdOfPatroni(among found: [SeenEtcd], _ all: [ObservedContainer]) -> [EtcdMember] {
         let hosts = all.filter { $0.scope != nil }.reduce(into: Set<String>()) { hosts, container in
-            guard case .plain(let text)? = container.variable("ETCD3_HOSTS") else { return }
+            guard case .plain(let text)? = container.variable(Spilo.variables.etcdHosts) else {
+                return
+            }
             hosts.formUnion(ContainerDifference.hosts(text.reveal()))
         }
         let named = found.filter { etcd in

@@ -177,7 +177,7 @@ package struct ClusterSearch: Equatable, Sendable {
                                 service: container.service(besides: member.service)),
                             container: container, answer: observed.etcd[EtcdName(name)]?.value))
                 } else if try runsMember(container, on: node, observed) {
-                    guard container.variable("SCOPE") != nil else {
+                    guard container.variable(Spilo.variables.scope) != nil else {
                         throw ImportProblem(
                             "\(container.service) on \(node) has PATRONI_SCOPE but not SCOPE, so its"
                                 + " image is not Spilo. Matriarch manages only clusters that run Spilo images"

@@ -5,8 +5,8 @@ extension ManifestDraft {
     /// Secrets of Spilo's users, and the variables that have them.
     static func users(of postgres: Postgres) -> [(secret: SecretName, variable: String)] {
         [
-            (postgres.superuserSecret, "PGPASSWORD_SUPERUSER"),
-            (postgres.replicationSecret, "PGPASSWORD_STANDBY"),
+            (postgres.superuserSecret, Spilo.variables.superuserPassword),
+            (postgres.replicationSecret, Spilo.variables.replicationPassword),
         ]
     }
 
@@ -21,7 +21,7 @@ extension ManifestDraft {
                 login.password != allSecrets[Postgres.patroniSecret]
             else { continue }
             let password = login.password.reveal()
-            var place = source("SPILO_CONFIGURATION", place)
+            var place = source(Spilo.variables.configuration, place)
             place.form = place.hasAlone(password: password) ? .patroni : .amid
             _ = secrets.add(Postgres.patroniSecret, password, at: place)
         }

@@ -4,27 +4,28 @@ enum DataPlace {
     /// Made anew it would begin with nothing: what was seen.
     case lost(String)
 
-    static let memberData = "/home/postgres/pgdata"
     static let etcdData = "/etcd-data"
 
     static func memberMount(of container: ObservedContainer) -> VolumeMount? {
-        container.mounts.first { $0.target == memberData }
+        container.mounts.first { $0.target == Spilo.paths.volume }
     }
 
-    /// A Spilo container has its data in the mount at `/home/postgres/pgdata`, and nowhere else.
+    /// A Spilo container has its data in the mount at `Spilo.paths.volume`, and nowhere else.
     ///
     /// - Parameter wanted: what the manifest declares of it.
     static func ofMember(_ container: ObservedContainer, wanted: ContainerSpec?) -> DataPlace {
         guard let mount = memberMount(of: container) else {
-            return .lost("it has no mount at \(memberData); \(mounts(of: container))")
+            return .lost("it has no mount at \(Spilo.paths.volume); \(mounts(of: container))")
         }
         let declared = Set(wanted?.mounts.map(\.target) ?? [])
         if let inner = container.mounts.first(where: {
-            $0.target.hasPrefix(memberData + "/") && !declared.contains($0.target)
+            $0.target.hasPrefix(Spilo.paths.volume + "/") && !declared.contains($0.target)
         }) {
             return .lost("part of its data is in a separate mount, \(inner)")
         }
-        let places = ["PGROOT": memberData + "/pgroot", "PGDATA": memberData + "/pgroot/data"]
+        let places = [
+            Spilo.variables.root: Spilo.paths.root, Spilo.variables.data: Spilo.paths.data,
+        ]
         for (key, usual) in places.sorted(by: { $0.key < $1.key }) {
             var next = usual
             switch wanted?.environment[key] {
@@ -138,8 +139,8 @@ extension ObservedContainer {
         switch role {
         case .postgres:
             directory =
-                variable("PGDATA")?.reveal() ?? variable("PGROOT")?.reveal()
-                ?? DataPlace.memberData + "/pgroot/data"
+                variable(Spilo.variables.data)?.reveal() ?? variable(Spilo.variables.root)?.reveal()
+                ?? Spilo.paths.data
         case .etcd:
             // Else it is the image's own.
             directory =

@@ -43,7 +43,7 @@ extension ObservedNode {
             let compose = YAMLStream.parse(Array(text.utf8)).documents.first?.json,
             let mount = compose["services"]?[service.rawValue]?["volumes"]?.array?
                 .first(where: {
-                    [DataPlace.memberData, DataPlace.etcdData].contains($0["target"]?.string)
+                    [Spilo.paths.volume, DataPlace.etcdData].contains($0["target"]?.string)
                 }),
             // Compose reads two dollar signs as one.
             let source = mount["source"]?.string?.replacing("$$", with: "$")

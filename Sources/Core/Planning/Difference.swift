@@ -1,17 +1,15 @@
 /// One declared field that is not as declared. Both texts are safe to print.
 package struct FieldChange: Hashable, Sendable {
-    /// `image`, `environment.LOG_LEVEL`, `ports`.
-    package var field: String
+    package var field: ContainerField
     package var old: String
     package var new: String
-    package init(_ field: String, old: String, new: String) {
+    package init(_ field: ContainerField, old: String, new: String) {
         self.field = field
         self.old = old
         self.new = new
     }
-    package var cause: Cause { .field(field, from: old, to: new) }
-    static let environment = "environment."
-    var isOfEnvironment: Bool { field.hasPrefix(Self.environment) }
+    package var cause: Cause { .field(field.name, from: old, to: new) }
+    var isOfEnvironment: Bool { field.variable != nil }
 
     /// The same, where the old one may be a secret.
     fileprivate var withoutOldText: FieldChange {
@@ -54,17 +52,16 @@ package struct ContainerDifference {
         guard live.state == .running, !changes.isEmpty else { return false }
         return changes.allSatisfy { change in
             switch change.field {
-            case "memory": live.memory.map { $0 < (spec.resources.memory ?? $0) } ?? false
+            case .memory: live.memory.map { $0 < (spec.resources.memory ?? $0) } ?? false
             // Docker changes no quota that was set in another way.
-            case "cpus": isOurs && spec.resources.cpus != nil
+            case .cpus: isOurs && spec.resources.cpus != nil
             default: isOurs && isPostgres && canReload(change)
             }
         }
     }
 
     private func canReload(_ change: FieldChange) -> Bool {
-        guard change.isOfEnvironment else { return false }
-        let variable = String(change.field.dropFirst(FieldChange.environment.count))
+        guard let variable = change.field.variable else { return false }
         return spec.environment[variable].map {
             LocalSettings.canReload(variable, of: live, to: $0)
         } ?? false
@@ -72,9 +69,9 @@ package struct ContainerDifference {
 
     /// A member without a password is to get one, whoever made it, and so is one without rules for strangers.
     private func closes(_ change: FieldChange) -> Bool {
-        guard change.field == "environment.SPILO_CONFIGURATION" else { return false }
+        guard change.field == .environment(Spilo.variables.configuration) else { return false }
         let settings: String
-        switch spec.environment["SPILO_CONFIGURATION"] {
+        switch spec.environment[Spilo.variables.configuration] {
         case .known(let text): settings = text.reveal()
         case .masked(let text): settings = text
         case .withheld, nil: return false
@@ -96,7 +93,7 @@ package struct ContainerDifference {
         return ImageReference(live.image.text).normalized == spec.image.normalized
             || imageID != nil && imageID == live.imageID
             || digest != nil && live.brought?.digests?.contains { $0 == digest } == true
-            ? [] : [FieldChange("image", old: live.image.text, new: spec.image.text)]
+            ? [] : [FieldChange(.image, old: live.image.text, new: spec.image.text)]
     }
 
     /// Whether what it has and the manifest does not declare was declared once. Without the image's record it
@@ -132,7 +129,7 @@ package struct ContainerDifference {
             if hasOwn == true { new = words(brought + (spec.program ?? [])) }
             if hasOwn == false { old = words(brought + (live.command ?? [])) }
         }
-        return [FieldChange("command", old: old, new: new)]
+        return [FieldChange(.command, old: old, new: new)]
     }
 
     private func words(_ command: [String]?) -> String {
@@ -156,7 +153,7 @@ package struct ContainerDifference {
 
     private var hostname: [FieldChange] {
         guard let wanted = spec.hostname, wanted != live.hostname else { return [] }
-        return [FieldChange("hostname", old: live.hostname, new: wanted)]
+        return [FieldChange(.hostname, old: live.hostname, new: wanted)]
     }
 
     private var ports: [FieldChange] {
@@ -175,9 +172,9 @@ package struct ContainerDifference {
             wanted.first { $0.isSame(as: port) } ?? port
         }
         guard open.allSatisfy({ wanted.contains(normalized($0)) }) else {
-            return [FieldChange("ports", old: text(Set(live.ports)), new: text(Set(spec.ports)))]
+            return [FieldChange(.ports, old: text(Set(live.ports)), new: text(Set(spec.ports)))]
         }
-        return list("ports", shown, wanted)
+        return list(.ports, shown, wanted)
     }
 
     /// `0.0.0.0` and no address are one binding.
@@ -189,7 +186,7 @@ package struct ContainerDifference {
 
     private var mounts: [FieldChange] {
         list(
-            "volumes", live.mounts,
+            .volumes, live.mounts,
             spec.mounts.map { mount in
                 var mount = mount
                 mount.source = mount.source.below(project.directory)
@@ -199,7 +196,7 @@ package struct ContainerDifference {
 
     /// Ours: the same elements. By hand: every declared one is there.
     private func list<Element: Hashable & Comparable & CustomStringConvertible>(
-        _ field: String, _ shown: [Element], _ wanted: [Element]
+        _ field: ContainerField, _ shown: [Element], _ wanted: [Element]
     ) -> [FieldChange] {
         let old = Set(shown)
         let new = Set(wanted)
@@ -224,14 +221,14 @@ package struct ContainerDifference {
             if let old, same(old, value) { continue }
             changes.append(
                 FieldChange(
-                    "labels.\(key)", old: old.map { label(key, $0) } ?? "(not set)", new: value))
+                    .label(key), old: old.map { label(key, $0) } ?? "(not set)", new: value))
         }
         guard tellsWhatLeft else { return changes }
         for key in live.labels.keys.sorted()
         where spec.labels[key] == nil && key != ClusterName.label {
             changes.append(
                 FieldChange(
-                    "labels.\(key)", old: label(key, live.labels[key] ?? ""), new: "(not set)"))
+                    .label(key), old: label(key, live.labels[key] ?? ""), new: "(not set)"))
         }
         return changes
     }
@@ -246,7 +243,7 @@ package struct ContainerDifference {
     private var health: [FieldChange] {
         guard let declared = spec.health else {
             return live.healthCheck == nil || !tellsWhatLeft
-                ? [] : [FieldChange("healthcheck", old: text(live.healthCheck), new: text(nil))]
+                ? [] : [FieldChange(.healthcheck, old: text(live.healthCheck), new: text(nil))]
         }
         let image = live.isImageGone == true ? live.healthCheck : live.brought?.healthCheck
         // Docker takes the image's for a zero.
@@ -269,7 +266,7 @@ package struct ContainerDifference {
             if !isOurs { timing = timing?.once(started: wanted) }
             if timing == wanted { return [] }
         }
-        return [FieldChange("healthcheck", old: text(shown), new: text(wanted))]
+        return [FieldChange(.healthcheck, old: text(shown), new: text(wanted))]
     }
 
     private func text(_ check: ObservedHealthCheck?) -> String {
@@ -280,7 +277,7 @@ package struct ContainerDifference {
     private var limits: [FieldChange] {
         var changes: [FieldChange] = []
         func compare<Value: Equatable>(
-            _ field: String, _ shown: Value?, _ wanted: Value?, _ print: (Value) -> String
+            _ field: ContainerField, _ shown: Value?, _ wanted: Value?, _ print: (Value) -> String
         ) {
             guard wanted != nil || isOurs, shown != wanted else { return }
             changes.append(
@@ -289,14 +286,14 @@ package struct ContainerDifference {
                     new: wanted.map(print) ?? "(not set)"))
         }
         let wanted = spec.resources
-        compare("memory", live.memory, wanted.memory) { $0.description }
+        compare(.memory, live.memory, wanted.memory) { $0.description }
         if wanted.cpus.map({ !live.has(processors: $0) }) ?? (live.nanoCPUs != nil) {
             let shown = live.nanoCPUs.map { (Double($0) / 1e6).rounded() / 1e3 }
-            compare("cpus", shown, wanted.cpus) { "\($0)" }
+            compare(.cpus, shown, wanted.cpus) { "\($0)" }
         }
         // Who declares none has what the server's docker gives to all (default-shm-size).
         if let shared = wanted.sharedMemory {
-            compare("sharedMemory", live.sharedMemory ?? .mebibytes(64), shared) { $0.description }
+            compare(.sharedMemory, live.sharedMemory ?? .mebibytes(64), shared) { $0.description }
         }
         return changes
     }
@@ -305,6 +302,6 @@ package struct ContainerDifference {
         let wanted = spec.stopGracePeriod.map { Int($0.components.seconds) }
         guard wanted != nil || isOurs, wanted != live.stopTimeout else { return [] }
         func text(_ seconds: Int?) -> String { seconds.map { "\($0)s" } ?? "(docker's)" }
-        return [FieldChange("stopGracePeriod", old: text(live.stopTimeout), new: text(wanted))]
+        return [FieldChange(.stopGracePeriod, old: text(live.stopTimeout), new: text(wanted))]
     }
 }

@@ -183,6 +183,10 @@ package final class Draft {
 
     /// Members that are recreated by the steps so far.
     var recreated: Set<MemberName> { members { $0 == .recreate } }
+    /// Whether the steps so far recreate a member with another image.
+    var changesPostgresImage: Bool {
+        recreated.contains { standings[$0]?.changes.contains { $0.field == .image } == true }
+    }
     /// Members that are created by the steps so far.
     var new: Set<MemberName> { members { $0 == .create } }
     /// Members that are removed by the steps so far.

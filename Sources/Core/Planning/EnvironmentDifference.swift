@@ -6,7 +6,7 @@ extension ContainerDifference {
         var changes: [FieldChange] = []
         for (key, wanted) in spec.environment.sorted(by: { $0.key < $1.key })
         where !isWithoutEffect(key) {
-            let field = "environment.\(key)"
+            let field = ContainerField.environment(key)
             guard let shown = live.variable(key) else {
                 // Its own program may set it, and tells once it runs.
                 if isPostgres, live.hidesVariables, live.state != .running { continue }
@@ -21,7 +21,7 @@ extension ContainerDifference {
             }
             // What is withheld may be the same or not.
             guard case .known(let text) = wanted, !same(shown, text),
-                !(key == "ETCD3_HOSTS" && knowsMost(shown, text)),
+                !(key == Spilo.variables.etcdHosts && knowsMost(shown, text)),
                 !(isPostgres && SpiloSwitches.isPast(key, shown, text.reveal()))
             else { continue }
             let old = printable(shown, key: key, beside: text)
@@ -29,7 +29,7 @@ extension ContainerDifference {
             changes.append(
                 FieldChange(
                     field,
-                    old: old == new && key == "SPILO_CONFIGURATION"
+                    old: old == new && key == Spilo.variables.configuration
                         ? "(another password)" : old,
                     new: new))
         }
@@ -38,7 +38,7 @@ extension ContainerDifference {
         where spec.environment[key] == nil && spec.firstStartEnvironment[key] == nil
             && !spec.retired.contains(key) && !isWithoutEffect(key) && !isOfProxies(key)
         {
-            changes.append(FieldChange("environment.\(key)", old: "(set)", new: "(not set)"))
+            changes.append(FieldChange(.environment(key), old: "(set)", new: "(not set)"))
         }
         return changes
     }
@@ -65,8 +65,8 @@ extension ContainerDifference {
     /// Whether a member that a person made has all settings that are declared, also if it has more, or has
     /// them in YAML.
     func hasSettings(_ change: FieldChange) -> Bool {
-        let key = "SPILO_CONFIGURATION"
-        guard change.field == FieldChange.environment + key,
+        let key = Spilo.variables.configuration
+        guard change.field == .environment(key),
             let text = live.environment[key]?.reveal(),
             var shown = YAMLStream.parse(Array(text.utf8)).documents.first?.olderJSON
         else { return false }
@@ -99,7 +99,7 @@ extension ContainerDifference {
         if case .etcd = spec.role, key == "NO_PROXY" {
             return spec.environment[key] == DeclaredText("*")
         }
-        return key == "PGVERSION" && isPostgres
+        return key == Spilo.variables.version && isPostgres
     }
 
     /// Patroni learns of new ones from etcd itself: the list is for its start. One that left must go from
@@ -126,7 +126,7 @@ extension ContainerDifference {
         -> String
     {
         let value = shown.reveal()
-        if let value, key == "SPILO_CONFIGURATION" { return configuration(value) }
+        if let value, key == Spilo.variables.configuration { return configuration(value) }
         guard let value, !wanted.isSensitive, !SecretLooks.suggested(byName: key),
             !SecretLooks.suggested(by: value)
         else {

@@ -90,7 +90,9 @@ extension FixedAtCreation {
             // With a limit Spilo goes by that, and the member is made anew for it.
             return member.hasLimit(postgres) ? kept.filter { $0.key != buffers } : kept
         }
-        guard (member.pin?.image ?? postgres.image).spiloVersion != nil else { return [:] }
+        guard Spilo.image(member.pin?.image ?? postgres.image).newestVersion != nil else {
+            return [:]
+        }
         // Spilo's monitor would listen on IPv6, which containers seldom have, and log that every second.
         var parameters = [monitor: "0.0.0.0"]
         // Spilo takes a quarter of the server's memory for each, where there is no limit.

@@ -6,6 +6,8 @@ package struct Look: Sendable {
     package let blueprint: Blueprint
     /// Servers in maintenance, where others are at work: the plan has nothing for them.
     var leftAlone: Set<NodeName> = []
+    /// Whether the plan recreates a member with another image.
+    var changesPostgresImage = false
 
     package var observed: Observed { health.observed }
     package var topology: Topology { blueprint.topology }
@@ -57,7 +59,9 @@ extension Look {
     /// that explain the outcome of an apply, or warn of data loss, are repeated.
     func omittingNotes(of earlier: [Look]) -> Look {
         let plan = plan.omitting(earlier.flatMap(\.plan.notes))
-        return Look(health: health, plan: plan, blueprint: blueprint, leftAlone: leftAlone)
+        return Look(
+            health: health, plan: plan, blueprint: blueprint, leftAlone: leftAlone,
+            changesPostgresImage: changesPostgresImage)
     }
 
     /// Nodes that could not be looked at.

@@ -259,15 +259,3 @@ package enum Condition: Hashable, Sendable {
     /// in the action that loads it.
     case componentWorks(ContainerAddress, formerPlaces: [ListedMember] = [])
 }
-
-extension [Step] {
-    /// A member of Postgres gets another image by them.
-    var renewPostgres: Bool {
-        contains { step in
-            guard case .container(.recreate, _, .postgres) = step.action else { return false }
-            return step.causes.contains {
-                if case .field("image", _, _) = $0 { true } else { false }
-            }
-        }
-    }
-}

@@ -82,7 +82,8 @@ package enum Planner {
             health: ClusterHealth(observed),
             plan: plan.redacted(by: redactor, onlyQuotes: blueprint.secrets == nil),
             blueprint: blueprint,
-            leftAlone: Set(situation.inMaintenance.keys))
+            leftAlone: Set(situation.inMaintenance.keys),
+            changesPostgresImage: draft.changesPostgresImage)
     }
 
     /// Each group builds on the steps of those before it.

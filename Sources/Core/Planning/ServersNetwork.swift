@@ -5,8 +5,8 @@ extension ObservedContainer {
 
     mutating func findOwnPorts() {
         guard isOnServersNetwork else { return }
-        if variable("SCOPE") != nil, isMadeLikeMember {
-            let settings = variable("SPILO_CONFIGURATION")?.reveal()
+        if variable(Spilo.variables.scope) != nil, isMadeLikeMember {
+            let settings = variable(Spilo.variables.configuration)?.reveal()
                 .flatMap { JSONValue(spiloConfiguration: $0) }
             ports = [
                 ("postgresql", "PGPORT", ContainerPort.postgres),
@@ -74,7 +74,8 @@ extension Draft {
             situation.desired.etcd.members.map(\.address).filter(moving.contains).map(\.node))
         for member in topology.members
         where etcd.contains(member.node) && !moving.contains(member.address) {
-            let hosts = situation.container(of: member.name)?.variable("ETCD3_HOSTS")?.reveal()
+            let hosts = situation.container(of: member.name)?.variable(Spilo.variables.etcdHosts)?
+                .reveal()
             guard let known = hosts.map(ContainerDifference.hosts),
                 known.allSatisfy({
                     Endpoint(written: $0, orPort: ContainerPort.etcdClient)?.isOfOwnServer == true

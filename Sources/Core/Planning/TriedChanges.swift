@@ -55,7 +55,7 @@ struct TriedChanges: Codable, Equatable {
             spec: spec, live: container, project: blueprint.topology.desired.project,
             imageID: after.nodes[address.node]?.value?.images[spec.image]?.id)
         return Dictionary(
-            difference.changes.map { ($0.field, difference.declared($0)) }
+            difference.changes.map { ($0.field.name, difference.declared($0)) }
         ) { $1 }
     }
 
@@ -70,20 +70,20 @@ extension ContainerDifference {
     /// Whether the container was made or changed for all of these already, and none came.
     func wereTried(_ changes: [FieldChange]) -> Bool {
         changes.allSatisfy {
-            live.tried?[$0.field]?.matches(declared($0)) == true
+            live.tried?[$0.field.name]?.matches(declared($0)) == true
         }
     }
 
     /// What has to be the same for that. Of most fields a container keeps what it was made with; its limits can be
     /// changed while it runs.
     fileprivate func declared(_ change: FieldChange) -> String {
-        if change.isOfEnvironment {
-            let variable = String(change.field.dropFirst(FieldChange.environment.count))
-            if case .known(let text)? = spec.environment[variable] { return text.reveal() }
+        if let variable = change.field.variable, case .known(let text)? = spec.environment[variable]
+        {
+            return text.reveal()
         }
         switch change.field {
-        case "command": return (spec.program ?? []).joined(separator: " ")
-        case "memory", "cpus": return "\(change.old) → \(change.new)"
+        case .command: return (spec.program ?? []).joined(separator: " ")
+        case .memory, .cpus: return "\(change.old) → \(change.new)"
         default: return change.new
         }
     }

@@ -46,7 +46,7 @@ extension ProblemCode {
             does not change the status.
 
             The message ends with the backup program's own report, in which "the store" means the object \
-            storage. The full WAL archiving errors are in `/home/postgres/pgdata/pgroot/backup-push.log` in the \
+            storage. The full WAL archiving errors are in `\(Spilo.paths.root)/backup-push.log` in the \
             leader's container.
             """,
         remedy: """

@@ -163,7 +163,7 @@ extension ProblemCode {
             removing that container would delete the data.
             """,
         remedy: """
-            Move the data into a volume at `/home/postgres/pgdata`, one member at a time, ending with the \
+            Move the data into a volume at `\(Spilo.paths.volume)`, one member at a time, ending with the \
             leader. Until then, do not run `docker compose up` or `docker compose down` on that server.
             """)
 

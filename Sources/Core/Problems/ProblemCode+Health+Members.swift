@@ -126,7 +126,7 @@ extension ProblemCode {
             `status` reports this as critical.
             """,
         remedy: """
-            Move the data into a volume mounted at `/home/postgres/pgdata`, one member at a time, ending with \
+            Move the data into a volume mounted at `\(Spilo.paths.volume)`, one member at a time, ending with \
             the leader. Until then, do not run `docker compose up` or `down` on that server.
             """)
 

@@ -101,7 +101,7 @@ extension ProblemCode {
             reports a replication slot or the WAL archive, fix that first. To see what is using \
             the space:
 
-                matriarch run cluster.yaml postgres-1 -- du -xsh /home/postgres/pgdata/pgroot/data /home/postgres/pgdata/pgroot/pg_log
+                matriarch run cluster.yaml postgres-1 -- du -xsh \(Spilo.paths.data) \(Spilo.paths.serverLogs)
                 matriarch psql cluster.yaml -- -c "SELECT slot_name, active, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) FROM pg_replication_slots"
 
             `docker image prune -a` removes unused images. `matriarch restore cluster.yaml \

@@ -116,7 +116,7 @@ extension ProblemCode {
             """,
         remedy: """
             Read the member's log. PostgreSQL's own log is in \
-            `/home/postgres/pgdata/pgroot/pg_log` in the container. To roll back, put the old \
+            `\(Spilo.paths.serverLogs)` in the container. To roll back, put the old \
             value into the manifest, or `null` for a setting that had none, and apply. If the \
             member's data is the cause instead, apply with `--accept data-loss` to replace it.
             """)

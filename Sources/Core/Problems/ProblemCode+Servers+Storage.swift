@@ -4,7 +4,7 @@ extension ProblemCode {
         "data-not-mounted", "A container's data would be lost if it were recreated",
         cause: """
             The plan has to recreate a PostgreSQL or etcd container whose data directory is not a mount that the \
-            new container would use. PostgreSQL data must be in the mount at `/home/postgres/pgdata`, without \
+            new container would use. PostgreSQL data must be in the mount at `\(Spilo.paths.volume)`, without \
             undeclared mounts below it, and `PGROOT` and `PGDATA` must not change. For etcd, the data directory \
             itself must be a mount. Otherwise the new container would start without the data.
             """,

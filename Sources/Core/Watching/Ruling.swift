@@ -38,9 +38,6 @@ struct Hearing {
     /// Another plan for what was seen.
     let replanned: (Goal, PlanOptions) -> Look?
 
-    /// Whom the history names for the applies of a controller.
-    static let actor = "matriarch watch"
-
     private var plan: Plan { look.plan }
     private var terms: Policy.Terms { order.policy.terms(of: look.topology.desired) }
 
@@ -205,7 +202,9 @@ struct Hearing {
     var doubtInHistory: Doubt? {
         // One server's word may hold it up, and sets nothing going (S14).
         for entry in applies
-        where entry.record.author.actor != Self.actor && entry.record.began > notes.settledAt {
+        where entry.record.author.actor != .controller(approvedBy: nil)
+            && entry.record.began > notes.settledAt
+        {
             if entry.record.isApproved {
                 // An approval is a person's word, too, and ends the doubt.
                 if isAgreed(entry, on: \.isApproved) { return nil }
@@ -233,10 +232,10 @@ struct Hearing {
     }
 
     private func doubt(after last: ApplyRecord) -> Doubt? {
-        let verbs = Set((last.ending?.steps ?? []).map { $0.id.rawVerb })
+        let kinds = Set((last.ending?.steps ?? []).map(\.kind))
         let rows = [
             (!last.isCompleted, "did not finish an apply", true),
-            (verbs.contains("stop") && !verbs.contains("start"), "has stopped containers", true),
+            (kinds.contains(.stop) && !kinds.contains(.start), "has stopped containers", true),
             (
                 last.author.manifestDigest != order.manifest && last.began > notes.editedAt,
                 "has applied another manifest since this one was edited", false
@@ -268,11 +267,6 @@ extension ApplyHistory.Entry {
 
 extension ApplyRecord {
     var began: Int64 { Moments.seconds(of: startedAt) ?? 0 }
-    fileprivate var isApproved: Bool { author.actor?.hasPrefix(Hearing.actor + ",") == true }
+    fileprivate var isApproved: Bool { approvedBy != nil }
     fileprivate var isCompleted: Bool { ending?.outcome == RunOutcome.completed.key }
-}
-
-extension String {
-    /// Of a step's id.
-    fileprivate var rawVerb: String { String(prefix { $0 != ":" }) }
 }

@@ -203,7 +203,7 @@ package final class Watcher: Sendable {
         -> String?
     {
         guard let part = ruling.part, var author = try? world.author() else { return nil }
-        author.actor = Hearing.actor + (ruling.grant.map { ", approved by \($0.who)" } ?? "")
+        author.actor = .controller(approvedBy: ruling.grant?.who)
         let cluster = part.plan.cluster
         let user = WatchedApply(clock: { world.now }, log: { world.log("\(cluster): \($0)") })
         let isStopping = state.withLock { state in

@@ -276,36 +276,11 @@ struct StartCommand: AsyncParsableCommand {
     @OptionGroup var operation: OperationOptions
 
     func run() async throws {
-        let style = operation.color.style(of: .output)
-        try await operation.start(on: nil) { desired, session in
-            let look = try await session.reading.look(at: desired, for: .working(nil))
-            return .working(nil, first: try await first(in: look, session.reading, style))
+        let entry = try operation.manifest.onlyCluster()
+        let nodes = entry.desired.nodes.map(\.name)
+        guard try await operation.renewCertificates(of: entry, beforeStarting: nodes) else {
+            return
         }
-    }
-
-    /// - Returns: `nil` where a member runs, or there is nothing to choose from.
-    private func first(
-        in look: Look, _ session: ReadingSession, _ style: Style
-    ) async throws -> Goal.FirstMember? {
-        guard look.membersThatRun.isEmpty, look.plan.blockers.isEmpty,
-            look.topology.members.count > 1
-        else { return nil }
-        var copies = await session.copies(in: look)
-        for name in look.membersWithoutContainer {
-            copies[name] = .unreachable("it has no container")
-        }
-        guard let newest = DataCopies.newest(of: copies, in: look) else {
-            let reasons = copies.sorted { $0.key < $1.key }.compactMap { name, copy in
-                copy.reason.map { "\(name): \($0)" }
-            }
-            guard !reasons.isEmpty else { return nil }
-            return Goal.FirstMember(
-                name: nil,
-                loss: "it is not known which member has the newest data, so a member with older"
-                    + " data may become the leader (\(reasons.joined(separator: "; ")))")
-        }
-        let compared = try await session.compare(copies, in: look, keeping: newest)
-        if compared.loss != nil { Console.show(compared.text(look, style)) }
-        return Goal.FirstMember(name: newest, loss: compared.loss)
+        try await operation.run(StartProcedure(), in: entry)
     }
 }

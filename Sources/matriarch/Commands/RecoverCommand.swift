@@ -45,62 +45,9 @@ struct RecoverCommand: AsyncParsableCommand {
     var isCopyLeftOut = false
 
     func run() async throws {
-        let desired = try operation.manifest.onlyCluster().desired
-        if try await isEtcdLost(desired) {
-            try await operation.reach { _ in .etcdFounded }
-            if operation.isDryRun { return }
-        }
-        let (keep, isUnattended) = (keep.map { MemberName($0) }, operation.consent.yes)
-        let isCopied = !isCopyLeftOut
-        let style = operation.color.style(of: .output)
-        try await operation.reach(
-            asking: { desired, session in
-                let look = try await session.reading.planning(desired, nil, options: PlanOptions())
-                    .lookAtRest { Console.waits(desired.name, for: $0) }
-                if let leader = look.leader, look.isWhole {
-                    guard keep ?? leader == leader else {
-                        throw UnknownName(
-                            text:
-                                "\(leader) is the leader and all other members replicate from"
-                                + " it, so there is nothing to recover. To change the leader,"
-                                + " run: matriarch switchover")
-                    }
-                    return .recovered(leader, keepingAside: [])
-                }
-                let copies = try await session.reading.compare(
-                    await session.reading.copies(in: look), in: look, keeping: keep)
-                Console.show(copies.text(look, style))
-                // One that leads alone is nobody's choice.
-                guard
-                    keep != nil || !isUnattended || copies.aside.isEmpty
-                        || look.leader == copies.kept
-                else {
-                    throw UnknownName(
-                        text: "several members have transactions that the others lack; name the"
-                            + " member whose data to keep, for example --keep \(copies.kept)")
-                }
-                guard copies.obstacles.isEmpty else {
-                    throw UnknownName(
-                        text: "the old data cannot be preserved next to the new data: "
-                            + copies.obstacles.joined(separator: "; ")
-                            + ". Free up disk space, or save the old data elsewhere and run"
-                            + " matriarch rebuild")
-                }
-                if isCopied, !copies.aside.isEmpty, let reason = copies.whyNotCopied {
-                    Console.complain([
-                        "no safety copy will be made of the data that is kept: \(reason)"
-                    ])
-                }
-                return .recovered(
-                    copies.kept, as: copies.chosen(isCopied: isCopied),
-                    keepingAside: copies.aside)
-            })
-    }
-
-    /// Nobody can lead without it, whatever their data.
-    private func isEtcdLost(_ desired: Desired) async throws -> Bool {
-        try await !ReadingSession.using(desired) {
-            try await $0.look(at: desired, for: .etcdFounded)
-        }.plan.isEmpty
+        let procedure = RecoverProcedure(
+            keeping: keep.map { MemberName($0) }, makesSafetyCopy: !isCopyLeftOut,
+            isUnattended: operation.consent.yes, isDryRun: operation.isDryRun)
+        try await operation.run(procedure, in: try operation.manifest.onlyCluster())
     }
 }

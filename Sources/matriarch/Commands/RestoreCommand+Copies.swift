@@ -8,7 +8,7 @@ extension RestoreCommand {
     }
 
     func makeCopy(
-        _ name: String, of moment: String, _ source: Backups.Source, _ desired: Desired
+        _ name: String, of moment: RecoveryTarget, _ source: Backups.Source, _ desired: Desired
     ) async throws -> MadeCopy {
         var chosen: RestoredCopy?
         let said = try await BackupCommand.perform(desired, as: .init("restore")) { look in
@@ -21,7 +21,7 @@ extension RestoreCommand {
             let copy = try RestoredCopy(of: source.size, isKept: true, in: look)
             chosen = copy
             Console.complain(["restoring on \(copy.node)"])
-            return (copy.node, try copy.keep(as: name, at: moment, from: from.map { "=\($0)" }))
+            return (copy.node, try copy.keep(as: name, at: moment, from: backupSource))
         }
         guard let chosen, let port = said.split(separator: UInt8(ascii: "\n")).last else {
             throw Failure("the server did not report the port of the copy; see matriarch status")

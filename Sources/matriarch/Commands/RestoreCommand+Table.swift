@@ -5,7 +5,7 @@ import LibSSH2
 /// One table, by way of a copy that is removed afterwards.
 extension RestoreCommand {
     func bringBack(
-        _ table: String, at moment: String, _ source: Backups.Source, _ desired: Desired
+        _ table: String, at moment: RecoveryTarget, _ source: Backups.Source, _ desired: Desired
     ) async throws {
         let programs = RestoredTable(table, of: database ?? desired.postgres.database, into: name)
         @Sendable func onLeader(_ words: [String], _ streams: Streams) async throws {

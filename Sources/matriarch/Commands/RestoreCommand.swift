@@ -153,7 +153,7 @@ struct RestoreCommand: AsyncParsableCommand {
             ? try await BackupCommand.withBackups(operation.manifest)
             : try operation.manifest.onlyCluster().desired
         if isClone { return try await clone(desired) }
-        if inPlace || undo { return try await goBack(desired) }
+        if inPlace || undo { return try await restoreInPlace(operation) }
         guard !operation.isDryRun else {
             return Console.write(
                 forget
@@ -168,36 +168,53 @@ struct RestoreCommand: AsyncParsableCommand {
         }
         if forget { return try await removeOldData(desired) }
         if let remove { return try await removeCopy(remove, desired) }
-        let moment = to ?? "latest"
-        let source = try await check(moment, from.map { "=\($0)" }, desired)
+        let moment = target
+        let source = try await check(desired)
         if let table { return try await bringBack(table, at: moment, source, desired) }
         await tell(of: try await makeCopy(name, of: moment, source, desired), desired)
     }
 
-    /// Before anything stops or is made: whether the store has it. What was committed a moment ago has to
-    /// be there first, where somebody leads: a restore that was cut off goes on without a leader.
-    func check(
-        _ moment: String, _ data: String?, of origin: CloneOrigin? = nil, _ desired: Desired
-    ) async throws -> Backups.Source {
+    var target: RecoveryTarget { to.map(RecoveryTarget.init(argument:)) ?? .latest }
+    var backupSource: BackupSource { from.map(BackupSource.lineage) ?? .current }
+
+    private func restoreInPlace(_ operation: OperationOptions, from origin: CloneOrigin? = nil)
+        async throws
+    {
+        let request = RestoreProcedure.Request(
+            to: target, from: from.map { .lineage($0) } ?? (undo ? .previous : .automatic),
+            origin: origin,
+            accepted: operation.consent.accepted, isDryRun: operation.isDryRun)
+        try await operation.run(RestoreProcedure(request), in: try operation.manifest.onlyCluster())
+    }
+
+    /// Restores into the cluster of the manifest that `--as` names. The origin's servers are not contacted.
+    private func clone(_ original: Desired) async throws {
+        var operation = operation
+        (operation.manifest.named, operation.manifest.cluster) = (name, nil)
+        let desired = try operation.manifest.onlyCluster().desired
+        let origin = try await about(desired.name) { try CloneOrigin(original, for: desired) }
+        try await restoreInPlace(operation, from: origin)
+        guard !operation.isDryRun else { return }
+        Console.write(
+            "To apply the manifest of the clone, run: matriarch apply \(name.safeForTerminal)\n")
+    }
+
+    /// Finds the backup for a copy, after the leader has archived its latest commits.
+    private func check(_ desired: Desired) async throws -> Backups.Source {
         let look = try await ReadingSession.using(desired) { try await $0.look(at: desired) }
-        if look.leader != nil, origin == nil, !operation.isDryRun {
+        if look.leader != nil {
             do {
                 _ = try await BackupCommand.perform(desired, Backups.flush)
             } catch {
-                let reason = Failure([error]).lines.joined(separator: "; ")
-                Console.complain(["the latest commits have not been archived yet: \(reason)"])
+                Console.complain([
+                    "\(Backups.notFlushed): \(Failure([error]).lines.joined(separator: "; "))"
+                ])
             }
         }
         let source = Backups.Source(
-            try await BackupCommand.ask(desired) {
-                try Backups.check(moment, in: data, of: origin, $0)
-            })
-        if let damaged = source.damaged {
-            Console.complain([
-                "the backup of \(damaged) is damaged, so an older backup is used and WAL"
-                    + " is replayed from there"
-            ])
-        }
+            try await BackupCommand.ask(desired) { try Backups.check(target, in: backupSource, $0) }
+        )
+        if let warning = source.warning { Console.complain([warning]) }
         return source
     }
 }

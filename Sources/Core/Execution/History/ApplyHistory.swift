@@ -42,7 +42,7 @@ package struct ApplyHistory: Equatable, Sendable {
                 // A node that tells of another beginning tells of another apply (S14).
                 let author = record.author
                 let start = [
-                    record.startedAt, author.apply, author.actor ?? "", author.manifestDigest,
+                    record.startedAt, author.apply, author.actor?.text ?? "", author.manifestDigest,
                 ]
                 if found[start]?[node]?.ending == nil { found[start, default: [:]][node] = record }
             }

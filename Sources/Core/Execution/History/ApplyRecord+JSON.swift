@@ -8,7 +8,7 @@ extension ApplyRecord {
             "format_version": .string(Self.formatVersion), "apply": .string(author.apply),
             "cluster": .string(cluster), "plan": .string(plan),
             "step_count": .int(Int64(stepCount)), "who": .string(author.who),
-            "actor": author.actor.map { .string($0) }, "started_at": .string(startedAt),
+            "actor": author.actor.map { .string($0.text) }, "started_at": .string(startedAt),
             "manifest_sha256": .string(author.manifestDigest),
             "commit": author.commit.map { .string($0) }, "version": .string(author.version),
         ]
@@ -30,7 +30,8 @@ extension ApplyRecord {
             let cluster = value["cluster"]?.string, let started = value["started_at"]?.string
         else { return nil }
         author = Author(
-            apply: apply, who: value["who"]?.string ?? "unknown", actor: value["actor"]?.string,
+            apply: apply, who: value["who"]?.string ?? "unknown",
+            actor: value["actor"]?.string.map(Initiator.init(stored:)),
             manifestDigest: value["manifest_sha256"]?.string ?? "",
             commit: value["commit"]?.string, version: value["version"]?.string ?? "")
         self.cluster = cluster
@@ -64,10 +65,17 @@ extension ApplyRecord.Step {
         guard let id = value["id"]?.string, let outcome = value["outcome"]?.string else {
             return nil
         }
-        self.id = id
-        self.outcome = outcome
-        reason = value["reason"]?.string
-        seconds = value["seconds"]?.number
+        self.init(
+            id: id, outcome: outcome, reason: value["reason"]?.string,
+            seconds: value["seconds"]?.number)
+    }
+
+    /// Format 1 stores only the id of a step, so its kind is decoded from the id's verb.
+    init(id: String, outcome: String, reason: String? = nil, seconds: Double? = nil) {
+        let kinds: [Substring: Kind] = ["stop": .stop, "start": .start]
+        self.init(
+            id: id, kind: kinds[id.prefix { $0 != ":" }] ?? .other, outcome: outcome,
+            reason: reason, seconds: seconds)
     }
 
     fileprivate var json: JSONValue {

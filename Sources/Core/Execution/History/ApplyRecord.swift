@@ -27,11 +27,15 @@ package struct ApplyRecord: Equatable, Sendable {
 
     package struct Step: Equatable, Sendable {
         package var id: String
+        /// What the step did to a container, as far as the controller needs to know.
+        var kind: Kind
         /// `succeeded`, `failed`, `unknown`, `skipped`.
         package var outcome: String
         package var reason: String?
         /// `nil` where it never started.
         package var seconds: Double?
+
+        enum Kind { case stop, start, other }
     }
 }
 
@@ -43,8 +47,8 @@ package struct Author: Equatable, Sendable {
     package var who: String
     /// The process on that host; the history has none.
     package var process: Int
-    /// Who set a pipeline off, where it says so.
-    package var actor: String?
+    /// On whose behalf the apply runs, if that is known.
+    package var actor: Initiator?
     /// SHA-256 of the manifest's file, in hexadecimal.
     package var manifestDigest: String
     /// Of the repository that the manifest comes from, where it is known.
@@ -53,7 +57,7 @@ package struct Author: Equatable, Sendable {
     package var version: String
 
     package init(
-        apply: String, who: String, process: Int = 0, actor: String? = nil,
+        apply: String, who: String, process: Int = 0, actor: Initiator? = nil,
         manifestDigest: String = "", commit: String? = nil, version: String = ""
     ) {
         self.apply = apply

@@ -77,18 +77,23 @@ extension Checks {
 
     /// Spilo's variables that follow from the rest of the manifest.
     private static let spilo: [(names: Set<String>, hint: String)] = [
-        (["SCOPE"], "Matriarch sets it to the cluster's name"),
-        (["SPILO_CONFIGURATION", "PATRONI_CONFIGURATION"], "use postgres.spiloConfiguration"),
+        ([Spilo.variables.scope], "Matriarch sets it to the cluster's name"),
+        (
+            [Spilo.variables.configuration, "PATRONI_CONFIGURATION"],
+            "use postgres.spiloConfiguration"
+        ),
         (["PATRONI_TAGS"], "use postgres.tags"),
         (
             [
-                "PGPASSWORD_SUPERUSER", "PGPASSWORD_STANDBY", "PATRONI_SUPERUSER_PASSWORD",
+                Spilo.variables.superuserPassword, Spilo.variables.replicationPassword,
+                "PATRONI_SUPERUSER_PASSWORD",
                 "PATRONI_REPLICATION_PASSWORD",
             ], "set the password's secret under postgres.users instead"
         ),
         (
             [
-                "ETCD_HOST", "ETCD_HOSTS", "ETCD3_HOST", "ETCD3_HOSTS", "ETCD_DISCOVERY_DOMAIN",
+                "ETCD_HOST", "ETCD_HOSTS", "ETCD3_HOST", Spilo.variables.etcdHosts,
+                "ETCD_DISCOVERY_DOMAIN",
                 "ETCD_URL", "ETCD_PROXY", "ETCD3_DISCOVERY_DOMAIN", "ETCD3_URL", "ETCD3_PROXY",
             ], "Matriarch sets it from etcd.members"
         ),
@@ -101,14 +106,14 @@ extension Checks {
             "Matriarch sets it from the nodes and the members' ports"
         ),
         (["SSL_RESTAPI_CERTIFICATE", "SSL_RESTAPI_CERTIFICATE_FILE"], plainPatroni),
-        (["PGUSER_SUPERUSER"], "the superuser is always postgres"),
-        (["PGUSER_STANDBY"], "use postgres.replicationUser"),
+        ([Spilo.variables.superuser], "the superuser is always postgres"),
+        ([Spilo.variables.replicationUser], "use postgres.replicationUser"),
         (
-            ["PGUSER_ADMIN", "PGPASSWORD_ADMIN"],
+            [Spilo.variables.adminUser, Spilo.variables.adminPassword],
             "Spilo's admin user cannot log in with Patroni 4 or later"
         ),
         (
-            ["PGROOT", "PGDATA", "PGHOME", "NAMESPACE"],
+            [Spilo.variables.root, Spilo.variables.data, Spilo.variables.home, "NAMESPACE"],
             "Matriarch relies on the default value to find the members"
         ),
     ]
@@ -127,7 +132,7 @@ extension Checks {
 
     /// Every member has its own data, which no common mount may cover.
     mutating func volumes() {
-        let data = "/home/postgres/pgdata"
+        let data = Spilo.paths.volume
         for (path, view) in [("postgres", root["postgres"])] + services {
             var targets: Set<String> = []
             for item in view["volumes"].items {

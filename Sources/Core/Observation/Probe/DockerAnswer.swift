@@ -105,7 +105,7 @@ package enum DockerAnswer {
             let isPatroni =
                 image.isOfPatroni || container["Command"]?.string?.contains("patroni") == true
                 || (container["Mounts"]?.array ?? []).contains {
-                    $0["Destination"]?.string?.hasPrefix("/home/postgres") == true
+                    $0["Destination"]?.string?.hasPrefix(Spilo.paths.home) == true
                 }
             let isDatabase = !isPatroni && (image.isOfPostgres || image.isOfEtcd)
             guard isPatroni || !stopped && (isDatabase || !ports.isEmpty) else { return nil }

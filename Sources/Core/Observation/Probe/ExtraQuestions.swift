@@ -76,7 +76,7 @@ package struct ExtraQuestions: Hashable, Sendable {
         return """
             [ $with = curl ] || members=$(
                 timeout 3 docker ps -q --no-trunc --filter "label=com.docker.compose.project=$project" \
-                    --filter volume=/home/postgres --filter volume=/home/postgres/pgdata 2>/dev/null)
+                    --filter volume=\(Spilo.paths.home) --filter volume=\(Spilo.paths.volume) 2>/dev/null)
             for id in $members; do
             set -- "$@" \(words)
             done
@@ -118,7 +118,7 @@ extension NodeProbe {
                     Id:=?*) id=$word running=; add "/containers/$id/json" ;;
                     ImageID:=?*) add "/images/$word/json" ;;
                     State:=running | State:=paused | State:=restarting) running=$id ;;
-                    Destination:=/home/postgres | Destination:=/home/postgres/pgdata)
+                    Destination:=\#(Spilo.paths.home) | Destination:=\#(Spilo.paths.volume))
                         members="$members $running" running= ;;
                 esac
                 key=

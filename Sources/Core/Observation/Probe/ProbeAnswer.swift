@@ -212,8 +212,10 @@ extension NodeProbe {
         for image in request.images {
             guard let record = documents[imagePath(image)], let id = record["Id"]?.string
             else { continue }
+            let defaults = DockerAnswer.imageDefaults(record)
             node.images[image] = ObservedImage(
-                id: id, digest: DockerAnswer.imageDefaults(record).digests?.first)
+                id: id, digest: defaults.digests?.first,
+                facts: Spilo.facts(in: defaults.environment))
         }
         node.containers = try containers(documents, for: request)
         // On the server's own network a container of ours listens as any program does.

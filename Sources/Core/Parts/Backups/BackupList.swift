@@ -7,16 +7,17 @@ extension Backups {
     /// Whether the store has what it takes to go to a moment. It says what it has where it does not.
     /// - Returns: a question whose answer is for `Source`.
     package static func check(
-        _ moment: String, in data: String?, of origin: CloneOrigin? = nil, _ look: Look
+        _ moment: RecoveryTarget, in source: BackupSource, of origin: CloneOrigin? = nil,
+        _ look: Look
     ) throws(UnknownName) -> Question<JSONValue> {
         try ask(look, options: origin?.options ?? "") { () throws(UnquotableText) in
-            let own = origin == nil ? look.observed.backups?.data : nil
-            return try "check " + target(moment, in: data ?? own)
+            try "check "
+                + target(moment, in: origin == nil ? source.resolved(in: look.observed) : source)
         }
     }
 
     /// The backup that leads to a moment.
-    package struct Source {
+    package struct Source: Sendable {
         package var size: ByteCount?
         /// When newer ones were made, which are damaged.
         package var damaged: String?
@@ -28,11 +29,20 @@ extension Backups {
             damaged = answer["damaged"]?.words
             system = answer["place"]?.words.map { String($0.prefix { $0.isASCII && $0.isNumber }) }
         }
+
+        /// For the user, if a newer backup had to be skipped.
+        package var warning: String? {
+            damaged.map {
+                "the backup of \($0) is damaged, so an older backup is used and WAL is replayed from there"
+            }
+        }
     }
 
     /// As arguments of the program.
-    static func target(_ moment: String, in data: String?) throws(UnquotableText) -> String {
-        try ShellWord.quote(moment) + " " + ShellWord.quote(data ?? "")
+    static func target(_ moment: RecoveryTarget, in source: BackupSource) throws(UnquotableText)
+        -> String
+    {
+        try ShellWord.quote(moment.argument) + " " + ShellWord.quote(source.argument ?? "")
     }
 
     /// For what has no sense without them.
@@ -76,6 +86,9 @@ extension Backups {
     package static func lookAgain(in look: Look) throws -> (NodeName, Command) {
         try tell(look, "refresh the list of backups", "forget", limit: .seconds(30))
     }
+
+    /// The start of the warning for a `flush` that failed.
+    package static let notFlushed = "the latest commits have not been archived yet"
 
     /// Waits until what is committed is in the store.
     package static func flush(in look: Look) throws -> (NodeName, Command) {

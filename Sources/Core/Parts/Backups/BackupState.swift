@@ -31,7 +31,7 @@ package struct BackupState: Sendable {
         package var name: String
         package var isCurrent = false
         /// What the restore in place was asked for that brought this data: a moment, and whose.
-        package var request: String?
+        package var request: RecordedRestore?
         /// The newest first.
         package var copies: [Copy] = []
         package var proofs: [Proof] = []
@@ -91,7 +91,9 @@ package struct BackupState: Sendable {
 extension BackupState {
     package init(_ answer: JSONValue) {
         places = ((answer["places"] ?? answer["backups"])?.array ?? []).map(Place.init)
-        if let own = answer["place"]?.words { tellCurrent(own, answer["request"]?.words) }
+        if let own = answer["place"]?.words {
+            tellCurrent(own, RecordedRestore(answer["request"]?.words))
+        }
         storeProblem = answer["store"]?.words.flatMap { $0 == "ok" ? nil : $0 }
         isBeingAsked = answer["store"] == .null
         let archiver = answer["archiver"]
@@ -118,7 +120,7 @@ extension BackupState {
     }
 
     /// The leader knows its data also where the store is silent, and better than what the store said last.
-    private mutating func tellCurrent(_ own: String, _ request: String?) {
+    private mutating func tellCurrent(_ own: String, _ request: RecordedRestore?) {
         for index in places.indices { places[index].isCurrent = places[index].name == own }
         guard current == nil else { return }
         places.insert(Place(name: own, isCurrent: true, request: request), at: 0)
@@ -134,7 +136,7 @@ extension BackupState.Place {
             proofs: (answer["proofs"]?.array ?? []).compactMap(BackupState.Proof.init)
                 .sorted { $0.began > $1.began },
             end: answer["reachesTo"]?.moment)
-        request = answer["request"]?.words
+        request = RecordedRestore(answer["request"]?.words)
         for index in copies.indices.dropLast().reversed() where copies[index].isDelta {
             let sizes = copies[index...].prefix(2).compactMap(\.size?.bytes)
             copies[index].size =

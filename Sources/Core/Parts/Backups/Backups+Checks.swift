@@ -80,7 +80,8 @@ extension Checks {
             }
         }
         for (path, view) in parts where path == "postgres" || path.hasPrefix("postgres.") {
-            commands.append(("\(path).environment.CRONTAB", view["environment"]["CRONTAB"]))
+            commands.append(
+                ("\(path).environment.CRONTAB", view["environment"][Spilo.variables.crontab]))
         }
         for (path, view) in commands where Backups.isCalled(by: view.text ?? "") {
             error(

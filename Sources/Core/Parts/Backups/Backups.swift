@@ -13,7 +13,7 @@ package struct Backups: DeclaredPart {
     static let programPath = "backups/archive"
     /// The program, in two files.
     static let programs = [
-        programPath: PackageResources.archive_sh,
+        programPath: Array(Spilo.script(PackageResources.archive_sh).utf8),
         "backups/restore": PackageResources.restore_sh,
     ]
     /// In a folder that only root enters. On the server, Postgres' user of the containers may be anybody.
@@ -88,8 +88,8 @@ package struct Backups: DeclaredPart {
         // The folder, not the files: a file that is mounted would go on showing its old content.
         container.mounts.append(
             VolumeMount(source: .path("backups"), target: Self.folder, isReadOnly: true))
-        container.environment["CRONTAB"] = Self.crontab(
-            schedule + Self.job, beside: container.environment["CRONTAB"])
+        container.environment[Spilo.variables.crontab] = Self.crontab(
+            schedule + Self.job, beside: container.environment[Spilo.variables.crontab])
         // Spilo would go on with copies of its own, and make replicas from them.
         for name in container.environment.keys where Self.replaces(name) {
             container.environment[name] = nil
@@ -163,7 +163,7 @@ package struct Backups: DeclaredPart {
     private func settings(of desired: Desired, _ secrets: Secrets?) -> FileSpec {
         var file = FileSpec(
             path: Self.settingsPath, content: ResolvedText(""), mode: 0o400,
-            owner: CheckImageUser.owner)
+            owner: Spilo.owner.text)
         guard let secrets, secretNames.allSatisfy({ secrets[$0] != nil }) else {
             file.isWithheld = true
             return file

@@ -53,7 +53,7 @@ struct CheckStore: Action.Task, PreflightCheck {
         // have the container's variables either.
         let program = """
             {
-            \(SetDataAside.unpacking)set -e
+            \(Spilo.unpacking)set -e
             umask 077
             work=$(mktemp -d)
             trap 'rm -rf "$work"' EXIT

@@ -9,7 +9,7 @@ package struct CloneOrigin: Hashable, Sendable {
             throw UnknownName(text: "\(origin.name) has no backups configured")
         }
         let own = clone.components[Backups.self]
-        let versions = [origin, clone].compactMap(\.postgres.image.spiloVersion)
+        let versions = [origin, clone].compactMap { Spilo.image($0.postgres.image).newestVersion }
         let isApart =
             Set(origin.nodes.map(\.address)).isDisjoint(with: clone.nodes.map(\.address))
             || origin.project.name != clone.project.name

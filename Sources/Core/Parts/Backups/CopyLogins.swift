@@ -2,7 +2,7 @@
 enum CopyLogins {
     /// The copy's last line before clients may come.
     static let ready = "the copy has the logins of today"
-    private static let file = "/home/postgres/pgdata/logins.sql"
+    private static let file = "\(Spilo.paths.volume)/logins.sql"
 
     /// Lines of a script that put them into the copy's volume, before it starts.
     /// - Parameters:
@@ -15,7 +15,7 @@ enum CopyLogins {
         """
         \(try CurrentLogins.read(from: member, but: closed, always: true))\
         printf '%s\\n' "$logins" | docker run --rm -i --network none \
-        --log-driver none --volume \(volume):/home/postgres/pgdata --entrypoint sh \
+        --log-driver none --volume \(volume):\(Spilo.paths.volume) --entrypoint sh \
         \(try ShellWord.quote(image)) -c 'umask 077; cat > \(file)'
 
         """

@@ -72,7 +72,7 @@ struct SaveLogins: Action.Task {
 
     static func script(for container: String) throws(UnquotableText) -> String {
         let write = """
-            data=${PGDATA:-/home/postgres/pgdata/pgroot/data}
+            data=${PGDATA:-\(Spilo.paths.data)}
             file=${data%/*}/backup-logins.sql
             umask 077
             cat > "$file.new" && sync "$file.new" && mv "$file.new" "$file"

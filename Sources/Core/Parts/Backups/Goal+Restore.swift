@@ -1,30 +1,28 @@
 extension Goal {
-    /// A way back for the whole cluster.
+    /// An in-place restore of the whole cluster.
     package struct Restore: Hashable, Sendable {
-        /// With its zone, or `latest`.
-        package var moment: String
-        /// Whose backups, as the archive program is told: the number of a system, or `=` and the name of a place.
-        package var data: String?
-        /// When a person asked for it, by the servers' clocks: what was restored before that is something
-        /// else.
+        package var target: RecoveryTarget
+        package var source: BackupSource
+        /// When the restore was requested, by the servers' clocks. Data that was restored earlier does not count.
         package var since: Int64
-        /// Of the backup that it takes.
+        /// The size of the backup that is restored.
         package var size: ByteCount?
         /// `nil`: the backups are the cluster's own.
         var origin: CloneOrigin?
 
-        /// - Parameter isRepeated: also where the cluster's data came by the same restore.
+        /// - Parameter isRepeated: restore again even if the current data came from the same restore.
         package init(
-            to moment: String, from data: String?, of size: ByteCount? = nil,
+            to target: RecoveryTarget, from requested: BackupSource = .current,
+            of size: ByteCount? = nil,
             origin: CloneOrigin? = nil, isRepeated: Bool = false, in look: Look
         ) {
             self.origin = origin
-            self.moment = moment
-            self.data = data ?? look.observed.backups?.data
+            self.target = target
             self.size = size
-            // While nobody led, nobody told whose data it is.
-            if !isRepeated, let last = look.lastRestore, last.moment == moment,
-                [data, self.data].contains(last.data)
+            source = requested.resolved(in: look.observed)
+            // A restore that began without a leader has recorded an unresolved source.
+            if !isRepeated, let last = look.lastRestore, last.request.target == target,
+                [requested, source].contains(last.request.source)
             {
                 since = last.restored
             } else {
@@ -32,20 +30,11 @@ extension Goal {
             }
         }
 
-        /// By which Patroni knows whose data is the cluster's.
-        var system: String? {
-            data.map { String($0.drop { $0 == "=" }.prefix { $0.isASCII && $0.isNumber }) }
-        }
-
         /// For people: `the latest state of 7722182969062887484`
         package var state: String {
-            guard moment == "latest" else {
-                return "the data as of \(moment)"
-            }
-            if let origin, data?.hasPrefix("=") != true {
-                return "the latest state of \(origin.cluster)"
-            }
-            return data.map { "the latest state of \($0.drop { $0 == "=" })" } ?? "the latest state"
+            if case .time(let time) = target { return "the data as of \(time)" }
+            if let origin, !source.isLineage { return "the latest state of \(origin.cluster)" }
+            return source.name.map { "the latest state of \($0)" } ?? "the latest state"
         }
 
         func isDone(_ current: BackupState.Place) -> Bool {
@@ -54,26 +43,20 @@ extension Goal {
     }
 }
 
-/// The restore in place that the cluster's data came by.
-package struct LastRestore {
-    /// When it was, in seconds since the epoch.
+/// The in-place restore that produced the cluster's current data.
+struct LastRestore {
+    /// When it ran, in seconds since the epoch.
     var restored: Int64
-    package var moment: String
-    /// As in `Goal.Restore`.
-    package var data: String?
-    /// It was cut off: the data has no backup of its own yet.
-    package var isUnfinished: Bool
+    var request: RecordedRestore
+    /// It was interrupted: the restored data has no backup of its own yet.
+    var isUnfinished: Bool
 }
 
 extension Look {
-    package var lastRestore: LastRestore? {
-        guard let backups = observed.backups, let place = backups.current,
-            let restored = place.restored, let words = place.request?.split(separator: " "),
-            let moment = words.first
+    var lastRestore: LastRestore? {
+        guard let place = observed.backups?.current, let restored = place.restored,
+            let request = place.request
         else { return nil }
-        return LastRestore(
-            restored: restored, moment: String(moment),
-            data: words.dropFirst().first.map(String.init),
-            isUnfinished: place.copies.isEmpty)
+        return LastRestore(restored: restored, request: request, isUnfinished: place.copies.isEmpty)
     }
 }

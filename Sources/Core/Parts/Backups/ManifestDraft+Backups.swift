@@ -36,7 +36,10 @@ extension ManifestDraft {
     /// The schedule in the members' cron line; `nil`: no member has that line.
     private var backupSchedule: String? {
         members.sorted { $0.key < $1.key }
-            .flatMap { Backups.cronLines($0.value.container.variable("CRONTAB")?.reveal() ?? "") }
+            .flatMap {
+                Backups.cronLines(
+                    $0.value.container.variable(Spilo.variables.crontab)?.reveal() ?? "")
+            }
             .compactMap(Backups.schedule(of:)).first
     }
 
@@ -183,7 +186,7 @@ extension ManifestDraft {
 
     /// A variable without the cron line that `backups` adds; `nil`: nothing else is in it.
     func withoutBackupJob(_ name: String, _ text: String) -> String? {
-        guard name == "CRONTAB" else { return text }
+        guard name == Spilo.variables.crontab else { return text }
         let all = Backups.cronLines(text)
         let others = all.filter { Backups.schedule(of: $0) == nil }
         guard others.count < all.count else { return text }

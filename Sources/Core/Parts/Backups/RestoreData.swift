@@ -1,21 +1,21 @@
 /// Puts the data of a moment into a member that is stopped and has none.
 struct RestoreData: Action.Task {
     var member: MemberName
-    var to: String
-    var from: String?
+    var to: RecoveryTarget
+    var from = BackupSource.current
     var origin: CloneOrigin?
 
     var json: JSONValue {
         .term(
             "database", verb: "restore", member: member,
             [
-                "to": .string(to), "from": from.map { .string($0) },
+                "to": .string(to.argument), "from": from.argument.map { .string($0) },
                 "origin": origin.map { .string($0.cluster.rawValue) },
             ])
     }
 
     func traits(in topology: Topology) -> Traits {
-        Traits(.change, member.service, on: topology.member(member)?.node, "restore \(to)")
+        Traits(.change, member.service, on: topology.member(member)?.node, "restore \(to.argument)")
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {
@@ -32,7 +32,8 @@ struct RestoreData: Action.Task {
             """
         return [
             .command(
-                "restore \(member) to \(to)", script, limit: MakeBackup.limit, on: place.node)
+                "restore \(member) to \(to.argument)", script, limit: MakeBackup.limit,
+                on: place.node)
         ]
     }
 

@@ -49,7 +49,7 @@ struct RestoreStage: Stage {
             members.puttingLast { $0.name == leader },
             while: .allStops(isLed: leader != nil), because: "its data will be replaced")
         let data = RestoreData(
-            member: first.name, to: restore.moment, from: restore.data, origin: restore.origin)
+            member: first.name, to: restore.target, from: restore.source, origin: restore.origin)
         order.setAside(
             members, for: data, because: "the current data is kept in data.aside-…")
         order.run(
@@ -71,7 +71,7 @@ struct RestoreStage: Stage {
                 "forget-database:\(node)", ForgetDatabase(node: node),
                 because: [.topology("the next apply prepares the new data")], limit: nil)
         }
-        order.lead(first, of: restore.system, because: "it has the restored data")
+        order.lead(first, of: restore.source.system, because: "it has the restored data")
         follow(members.filter { $0 != first }, order, hasBackup: false)
     }
 

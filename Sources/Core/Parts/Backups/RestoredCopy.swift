@@ -120,19 +120,19 @@ package struct RestoredCopy: Sendable {
     /// Restores a moment, and leaves a server that runs with it. It prints where that answers.
     /// - Parameters:
     ///   - name: of the copy, for people.
-    ///   - moment: with its zone, or `latest`.
-    ///   - place: of data that the cluster had before; `nil`: whatever has that moment.
+    ///   - source: `current` stands for whichever lineage has that moment.
     package func keep(
-        as name: String, at moment: String, from place: String?
+        as name: String, at moment: RecoveryTarget, from source: BackupSource
     ) throws(UnquotableText) -> Command {
         let container = try ShellWord.quote(Self.container(name, project))
         let isTaken = takenPorts.map { "[ $port = \($0) ] || " }.joined()
         let start = try run(
             "copy-\(name)",
-            "--detach --shm-size 256m --volume \(container):/home/postgres/pgdata"
+            "--detach --shm-size 256m --volume \(container):\(Spilo.paths.volume)"
                 + " --publish \(try ShellWord.quote(publishing))\"$port\":5432",
             Self.asPostgres(by: "sh -c \(ShellWord.quoted(CopyLogins.serve)) sh "),
-            "serve \(Backups.target(moment, in: place ?? data))")
+            "serve \(Backups.target(moment, in: source == .current ? BackupSource(argument: data) : source))"
+        )
         return Command(
             "restore a copy named \(name)",
             preluded: """
@@ -262,8 +262,8 @@ package struct RestoredCopy: Sendable {
     /// - Parameter starter: what stands before the archive program.
     private static func asPostgres(by starter: String) -> String {
         """
-        \(SetDataAside.unpacking)
-        home=/home/postgres/pgdata
+        \(Spilo.unpacking)
+        home=\(Spilo.paths.volume)
         mkdir -p $home/pgroot && chown -R postgres $home
         export PGDATA=$home/pgroot/data
         exec setpriv --reuid postgres --regid postgres --init-groups \(starter)\(Backups.program) "$@"

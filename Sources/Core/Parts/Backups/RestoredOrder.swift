@@ -21,7 +21,7 @@ package enum RestoredOrder {
     }
 
     private static let file = """
-        data=${PGDATA:-/home/postgres/pgdata/pgroot/data}
+        data=${PGDATA:-\(Spilo.paths.data)}
         exec cat "${data%/*}/backup-restored.json"
         """
 

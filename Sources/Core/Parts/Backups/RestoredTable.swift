@@ -20,6 +20,6 @@ package struct RestoredTable: Sendable {
     package var read: [String] { Self.program + ["read"] + words }
 
     private static let program = [
-        "sh", "-c", String(decoding: PackageResources.restored_table_sh, as: UTF8.self), "sh",
+        "sh", "-c", Spilo.script(PackageResources.restored_table_sh), "sh",
     ]
 }

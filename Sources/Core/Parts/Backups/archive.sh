@@ -20,7 +20,7 @@
 # Ends with 0 when it is done, with 2 after a wrong command, and else with 1: then the last line of
 # the errors says why. Answers are one line of JSON. Notes and logs are beside the data directory.
 set -u
-export LC_ALL=C PGTZ=UTC PGDATA="${PGDATA:-/home/postgres/pgdata/pgroot/data}"
+export LC_ALL=C PGTZ=UTC PGDATA="${PGDATA:-@PGDATA@}"
 export PGUSER="${PGUSER:-postgres}" PGDATABASE=postgres PATH="$PATH:/usr/local/bin"
 case $PGDATA in
     /*) ;;

@@ -35,7 +35,7 @@ END
     echo :guard | sql
     ;;
 write)
-    export PGHOST=/home/postgres/pgdata/pgroot/backup-socket
+    export PGHOST=@PGROOT@/backup-socket
     PGOPTIONS="$PGOPTIONS --default_transaction_read_only=off"
     find="SELECT min(oid) AS found FROM pg_class WHERE relkind IN ('r', 'p', 'm')
         AND oid = to_regclass(CASE cardinality(parse_ident(:'table')) WHEN 1 THEN 'public.' ELSE '' END || :'table')"

@@ -44,8 +44,10 @@ extension ContainerBuilder {
             firstStartEnvironment: EtcdFirstStart(desired: desired).bootstrapping(member)
                 .filter { environment[$0.key] == nil },
             chosen: Set(
-                environment.keys.filter { etcd.environment[$0] == nil }.map { "environment.\($0)" }
-                    + ["command", "hostname", "stopGracePeriod", "healthcheck", "volumes"]),
+                environment.keys.filter { etcd.environment[$0] == nil }.map {
+                    ContainerField.environment($0)
+                }
+                    + [.command, .hostname, .stopGracePeriod, .healthcheck, .volumes]),
             serviceInCompose: member.service)
         // One that was made by hand may publish more than is declared, but not this to everyone.
         if topology.exposures[member.address] == nil {

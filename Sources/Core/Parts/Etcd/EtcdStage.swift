@@ -97,7 +97,7 @@ struct EtcdStage: Stage {
     private func noteIfChanged(_ member: EtcdMember) {
         guard case .present(_, let changes) = situation.standing(member.address), !changes.isEmpty
         else { return }
-        let fields = changes.map(\.field).joined(separator: ", ")
+        let fields = changes.map(\.field.name).joined(separator: ", ")
         draft.wait(
             for: member.name,
             "changing its \(fields) requires an etcd quorum. Start the other members. If"
@@ -160,7 +160,7 @@ struct EtcdStage: Stage {
     func isListedWhereItWillBe(_ member: EtcdMember, _ changes: [FieldChange]) -> Bool {
         var url = EtcdAddress(of: member, in: situation.desired).peerURL
         let peers = situation.observed.etcd.values.compactMap(\.value).flatMap(\.members)
-        guard changes.contains(where: { $0.field == "ports" }),
+        guard changes.contains(where: { $0.field == .ports }),
             let peer = peers.first(where: { $0.name == member.name.rawValue }),
             let listed = peer.peerURLs.first
         else { return true }

@@ -43,7 +43,7 @@ extension ObservedEtcd {
 extension ObservedContainer {
     /// Where its Patroni looks for etcd, as every server would say it; `nil`: nobody can tell.
     func etcdEndpoints(on node: Node) -> [Endpoint]? {
-        variable("ETCD3_HOSTS")?.reveal().map { text in
+        variable(Spilo.variables.etcdHosts)?.reveal().map { text in
             ContainerDifference.hosts(text).sorted().compactMap {
                 Endpoint(written: $0, orPort: ContainerPort.etcdClient)
             }.map { $0.isOfOwnServer ? Endpoint(node.advertisedAddress, $0.port) : $0 }
@@ -80,7 +80,7 @@ extension ForgetLeaders {
             place.container.isOnServersNetwork ? "host" : desired.project.givenNetwork ?? "bridge"
         let script = SetDataAside.inVolumes(
             of: id,
-            "\(SetDataAside.unpacking)\nexec python3 -I -c \(ShellWord.quoted(Self.program)) \"$@\"",
+            "\(Spilo.unpacking)\nexec python3 -I -c \(ShellWord.quoted(Self.program)) \"$@\"",
             words.joined(separator: " "), options: "--network \(try ShellWord.quote(network))")
         return .command(
             "clear the leader state of \(desired.name)", script, limit: .seconds(150),

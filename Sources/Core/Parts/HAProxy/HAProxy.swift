@@ -102,7 +102,7 @@ package struct HAProxy: Component {
             VolumeMount(source: .path("haproxy"), target: Self.folder, isReadOnly: true)
         ]
         container.stopGracePeriod = .seconds(30)
-        container.chosen = ["stopGracePeriod"]
+        container.chosen = [.stopGracePeriod]
     }
 
     static let folder = "/usr/local/etc/haproxy"

@@ -30,8 +30,8 @@ extension ContainerBuilder {
                         environment: environment, mounts: service.volumes, labels: service.labels,
                         health: service.health,
                         resources: service.resources, stopGracePeriod: service.stopGracePeriod,
-                        chosen: Set(service.defaults.map { FieldChange.environment + $0 })
-                            .union(service.hasOwnCommand ? [] : ["command"]),
+                        chosen: Set(service.defaults.map { ContainerField.environment($0) })
+                            .union(service.hasOwnCommand ? [] : [.command]),
                         retired: service.kind == .gateway && service.image.isEnvoy
                             ? ["KONG_DATABASE", "KONG_DNS_ORDER"] : []))
             }

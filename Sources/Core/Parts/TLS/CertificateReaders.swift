@@ -18,7 +18,7 @@ struct CertificateReaders {
         switch file.holder {
         case .everybody: break
         case .members:
-            (spec.mode, spec.owner) = (0o400, CheckImageUser.owner)
+            (spec.mode, spec.owner) = (0o400, Spilo.owner.text)
             spec.readers = members.map {
                 FileReader(service: $0, load: ["python3", "-I", "-c", Self.patroni, file.inside])
             }.filter { _ in file == .server }
@@ -54,7 +54,7 @@ struct CertificateReaders {
                 return None
         text = open(sys.argv[1]).read()
         if shown() or time.sleep(1) or shown():
-            subprocess.run(["sv", "hup", "/etc/service/patroni"], check=True)
+            subprocess.run(["sv", "hup", "\(Spilo.paths.patroniService)"], check=True)
             late = time.monotonic() + 90
             while (shown() or "none") not in text:
                 if time.monotonic() > late:

@@ -76,7 +76,7 @@ struct AdviceStage: Stage {
 
     /// A later image may let nobody in by md5, and later versions of Postgres won't know it.
     private func addOldPasswords() {
-        guard draft.steps.renewPostgres,
+        guard draft.changesPostgresImage,
             let roles = situation.health.leading?.activity?.oldPasswords, !roles.isEmpty
         else { return }
         draft.advise(

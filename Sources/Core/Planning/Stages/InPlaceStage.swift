@@ -29,7 +29,7 @@ struct InPlaceStage: Stage {
                 "limit:\(address.service)@\(address.node)", .container(.limit, address, role),
                 because: limits.map(\.cause), after: draft.prepared, done: .commandSucceeded,
                 limit: .seconds(60))
-            if case .postgres(let name) = role, limits.contains(where: { $0.field == "memory" }) {
+            if case .postgres(let name) = role, limits.contains(where: { $0.field == .memory }) {
                 draft.advise(
                     code: .sharedBuffersUnchanged,
                     "\(name): shared_buffers keeps its current value until the container"

@@ -107,7 +107,7 @@ extension Situation {
                 where container.state.isStopped:
                     isStopped = true
                 case .present(let container, let changes)
-                where changes.contains { $0.field == "ports" }:
+                where changes.contains { $0.field == .ports }:
                     own = container.ports
                 case .present, .unknown: return []
                 }

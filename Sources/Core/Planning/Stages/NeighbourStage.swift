@@ -192,7 +192,7 @@ extension Neighbour {
 extension ObservedContainer {
     /// The cluster that its Patroni was told.
     var scope: String? {
-        variable("SCOPE")?.reveal() ?? variable("PATRONI_SCOPE")?.reveal()
+        variable(Spilo.variables.scope)?.reveal() ?? variable("PATRONI_SCOPE")?.reveal()
     }
 }
 

@@ -73,7 +73,8 @@ struct NetworkStage: Stage {
             [$0.composeService.rawValue, $0.hostname].map { "\($0):\(ContainerPort.etcdClient)" }
         }
         return containers.contains { container in
-            guard container.scope != nil, let hosts = container.variable("ETCD3_HOSTS")?.reveal()
+            guard container.scope != nil,
+                let hosts = container.variable(Spilo.variables.etcdHosts)?.reveal()
             else { return false }
             return !ContainerDifference.hosts(hosts).isDisjoint(with: names)
         }

@@ -147,7 +147,7 @@ struct FileDifference {
         guard !changes.isEmpty else { return true }
         let ports = situation.blueprint.spec(address)?.ports ?? []
         return situation.movingMembers.movesLead
-            && changes.allSatisfy { !["command", "volumes"].contains($0.field) }
+            && changes.allSatisfy { ![.command, .volumes].contains($0.field) }
             && Set(ports.map(\.container)) == Set(container.ports.map(\.container))
     }
 

@@ -39,7 +39,7 @@ package enum HistoryText {
 
     private static func render(_ entry: ApplyHistory.Entry, _ style: Style) -> [String] {
         let (record, author) = (entry.record, entry.record.author)
-        let who = author.actor.map { "\(author.who), for \($0)" } ?? author.who
+        let who = author.actor.map { "\(author.who), for \($0.text)" } ?? author.who
         var lines = [
             "\(record.startedAt.safeForTerminal)  \(outcome(of: entry, style))",
             "  by        \(who.safeForTerminal)",

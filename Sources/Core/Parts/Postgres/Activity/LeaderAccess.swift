@@ -36,7 +36,7 @@ extension LeaderAccess {
     /// becomes an argument, which every process could read.
     private static let inside = #"""
         import os, subprocess, sys, yaml
-        with open(os.environ.get("PGHOME", "/home/postgres") + "/postgres.yml") as file:
+        with open(os.environ.get("\#(Spilo.variables.home)", "\#(Spilo.paths.home)") + "/postgres.yml") as file:
             login = yaml.safe_load(file)["postgresql"]["authentication"]["replication"]
         os.environ["PGPASSWORD"] = str(login.pop("password", None) or "")
         login.pop("sslpassword", None)

@@ -52,7 +52,7 @@ extension PostgresActivity {
     private static let inside = #"""
         exec 3>&1 2>/dev/null
         # What Debian calls psql first looks for the real one, which takes longer than the question.
-        ! read -r version <"$PGDATA/PG_VERSION" || PATH=/usr/lib/postgresql/$version/bin:$PATH
+        ! read -r version <"$PGDATA/PG_VERSION" || PATH=\#(Spilo.paths.programs)/$version/bin:$PATH
         export PGOPTIONS="$PGOPTIONS -c statement_timeout=5s"
         said=$({ timeout 6 psql -X -q -w -A -t -U postgres -d postgres -v ON_ERROR_STOP=1 -c "$1" \
             ${2:+-c "SET statement_timeout = '3s'" -c "$2"} \

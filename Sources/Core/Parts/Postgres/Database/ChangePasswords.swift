@@ -2,9 +2,13 @@
 /// that runs. So each member finds back to its leader until its own container is made anew with them.
 struct ChangePasswords: Action.Task {
     /// By Spilo's variables, which name them.
-    enum User: String, CaseIterable {
-        case superuser = "PGPASSWORD_SUPERUSER"
-        case replication = "PGPASSWORD_STANDBY"
+    enum User: CaseIterable {
+        case superuser, replication
+
+        var variable: String {
+            self == .superuser
+                ? Spilo.variables.superuserPassword : Spilo.variables.replicationPassword
+        }
 
         /// In the notes on servers, whatever the role is called.
         var key: String { name(in: .standard) }
@@ -86,7 +90,7 @@ struct ChangePasswords: Action.Task {
         let spec = blueprint.topology.members.first.flatMap { blueprint.spec($0.address) }
         var found: [User: Secret] = [:]
         for user in User.allCases {
-            guard case .known(let text)? = spec?.environment[user.rawValue] else {
+            guard case .known(let text)? = spec?.environment[user.variable] else {
                 throw MissingFact("the password of \(user.key) is not available without secrets")
             }
             found[user] = Secret(text.reveal())

@@ -137,7 +137,7 @@ struct DatabaseStage: Stage {
         situation.topology.members.contains { member in
             guard case .present(_, let changes) = situation.standing(member.address)
             else { return false }
-            return changes.contains { $0.field == "image" }
+            return changes.contains { $0.field == .image }
         }
     }
 
@@ -178,7 +178,7 @@ struct DatabaseStage: Stage {
                 guard case .present(_, let changes) = situation.standing(address) else { continue }
                 let fields = Set(changes.map(\.field))
                 let changed = service.environment.filter {
-                    fields.contains("environment.\($0.key)")
+                    fields.contains(.environment($0.key))
                 }
                 for secret in changed.secretNames where roles.contains(secret.rawValue) {
                     found[secret.rawValue, default: []].insert(service.name)

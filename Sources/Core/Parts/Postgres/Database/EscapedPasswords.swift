@@ -32,7 +32,7 @@ struct EscapedPasswords: Stage {
             situation.blueprint.spec($0.address)
         }
         let escaped = users.filter {
-            guard case .known(let password) = spec?.environment[$0.rawValue] else { return false }
+            guard case .known(let password) = spec?.environment[$0.variable] else { return false }
             return password.reveal().contains { "&<>\"'".contains($0) }
         }
         return Set(escaped.map { $0.secret(of: situation.desired.postgres) }).sorted()

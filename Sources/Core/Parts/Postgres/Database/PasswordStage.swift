@@ -80,7 +80,7 @@ struct PasswordStage: Stage {
                 case .postgres(let member) = situation.blueprint.spec(address)?.role
             else { continue }
             for user in ChangePasswords.User.allCases {
-                let field = FieldChange.environment + user.rawValue
+                let field = ContainerField.environment(user.variable)
                 guard let change = changes.first(where: { $0.field == field }) else { continue }
                 found[Change(user: user, isMissing: change.old == "(not set)"), default: []]
                     .append(member)
@@ -104,9 +104,9 @@ struct PasswordStage: Stage {
         // A reader would take it for the cure.
         let members = Set(changes.values.joined())
         draft.leaveOut(writing: Set(members.map { EnvironmentFile.path($0.service) }))
-        let sorted = changes.sorted { $0.key.user.rawValue < $1.key.user.rawValue }
+        let sorted = changes.sorted { $0.key.user.variable < $1.key.user.variable }
         for (change, members) in sorted {
-            let variable = change.user.rawValue
+            let variable = change.user.variable
             draft.block(
                 code: .passwordMismatch,
                 members.map(\.rawValue).joined(separator: ", "),
@@ -153,7 +153,7 @@ struct PasswordStage: Stage {
         else { return false }
         return wanted.contains { user, password in
             if let isGiven = given[user] { return !isGiven }
-            let name = "\(user.rawValue)="
+            let name = "\(user.variable)="
             let line = name + EnvironmentFile.quote(password.reveal())
             return file.reveal().holds(name) && !file.reveal().holds(line)
         }

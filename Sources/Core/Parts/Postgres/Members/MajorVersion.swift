@@ -9,7 +9,7 @@ enum MajorVersion {
         if Set(versions.values).count == 1 { return versions.values.first }
         let declared = observed.nodes.values.compactMap(\.value).flatMap(\.containers)
             .compactMap { container -> Int? in
-                guard case .plain(let text)? = container.environment["PGVERSION"] else {
+                guard case .plain(let text)? = container.environment[Spilo.variables.version] else {
                     return nil
                 }
                 return Int(text.reveal())
@@ -17,18 +17,16 @@ enum MajorVersion {
         return Set(declared).count == 1 ? declared.first : nil
     }
 
-    /// In the image of that name: its own and the four before it, in some older ones five.
-    static func held(by image: ImageReference) -> ClosedRange<Int>? {
-        image.spiloVersion.map { max(0, $0 - ($0 > 16 ? 4 : 5))...max(0, $0) }
-    }
-
     /// `spilo-17` reads as an upgrade of the data, which no image makes.
     static func tell(_ draft: Draft) {
         let situation = draft.situation
         guard let running = situation.topology.majorVersion else { return }
         let isMisleading = situation.topology.members.contains { member in
-            guard let old = situation.container(of: member.name)?.image.spiloVersion,
-                let new = situation.blueprint.spec(member.address)?.image.spiloVersion
+            func version(of image: ImageReference?) -> Int? {
+                image.flatMap { situation.postgresImage($0, on: member.node).newestVersion }
+            }
+            guard let old = version(of: situation.container(of: member.name)?.image),
+                let new = version(of: situation.blueprint.spec(member.address)?.image)
             else { return false }
             return ![old, running].contains(new)
         }
@@ -48,7 +46,9 @@ enum MajorVersion {
             else { continue }
             let name = member.name.rawValue
             let seen = "this member runs PostgreSQL \(version)"
-            if let held = held(by: spec.image), !held.contains(version) {
+            if let held = situation.postgresImage(spec.image, on: member.node).majorVersions,
+                !held.contains(version)
+            {
                 draft.block(
                     code: .majorVersionMismatch, name, seen: seen,
                     expected: "an image that includes that version, but \(spec.image) only includes"
@@ -57,7 +57,8 @@ enum MajorVersion {
                         "Use an image from spilo-\(version) to spilo-\(version + 4). A new image"
                         + " cannot upgrade the data to another major version.")
             }
-            if case .known(let text)? = spec.environment["PGVERSION"], text.reveal() != "\(version)"
+            if case .known(let text)? = spec.environment[Spilo.variables.version],
+                text.reveal() != "\(version)"
             {
                 draft.block(
                     code: .majorVersionMismatch, name, seen: seen,

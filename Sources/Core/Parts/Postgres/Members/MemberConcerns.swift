@@ -164,7 +164,7 @@ extension Concerns {
                 "the data of \(member.name) is not in a volume, so recreating the container"
                     + " would delete it",
                 remedy:
-                    "move the data into a volume at \(DataPlace.memberData), one member at a"
+                    "move the data into a volume at \(Spilo.paths.volume), one member at a"
                     + " time and the leader last. Until then, do not run docker compose up or"
                     + " down on \(member.node)"
             )

@@ -37,7 +37,7 @@ struct MovingMembers {
                 if plain.contains(member.name) {
                     moving[member.name] = ListedMember(member.name, place).ports
                 }
-                guard !desired.isSingleNode, changes.contains(where: { $0.field == "ports" }),
+                guard !desired.isSingleNode, changes.contains(where: { $0.field == .ports }),
                     !Self.isPublished(container, at: place)
                 else { continue }
                 moving[member.name] = LiveMember.ports(of: container)

@@ -60,13 +60,12 @@ struct OwnTimeline: Action.Task {
 
     /// Postgres starts for nobody else.
     private static let asOwner = """
-        \(SetDataAside.unpacking)
-        owner=$(stat -c '--reuid %u --regid %g' "${PGDATA:-/home/postgres/pgdata/pgroot/data}")
+        \(Spilo.unpacking)
+        owner=$(stat -c '--reuid %u --regid %g' "${PGDATA:-\(Spilo.paths.data)}")
         exec setpriv $owner --clear-groups sh -c \(ShellWord.quoted(program)) sh "$@"
         """
 
-    private static let program = String(
-        decoding: PackageResources.own_timeline_sh, as: UTF8.self)
+    private static let program = Spilo.script(PackageResources.own_timeline_sh)
 }
 
 extension Goal {

@@ -52,7 +52,9 @@ extension JSONValue {
 extension ObservedContainer {
     /// As the container itself was told; `nil` also for one of a saved observation.
     package var patroniLogin: PatroniLogin? {
-        guard case .plain(let text)? = environment["SPILO_CONFIGURATION"] else { return nil }
+        guard case .plain(let text)? = environment[Spilo.variables.configuration] else {
+            return nil
+        }
         return PatroniLogin(spiloConfiguration: text.reveal())
     }
 }

@@ -6,7 +6,7 @@
 # PLACE is the end of the log that the data was chosen by.
 set -u
 export LC_ALL=C
-data=${PGDATA:-/home/postgres/pgdata/pgroot/data}
+data=${PGDATA:-@PGDATA@}
 archive=${ARCHIVE:-/etc/backups/archive}
 fail() { printf '%s\n' "$1" >&2; exit 1; }
 cd "$data" 2>/dev/null && [ -s global/pg_control ] || fail "There is no data in $data."

@@ -79,7 +79,7 @@ extension CatalogStage {
     /// Whoever deletes or drops a role wants it to have less access, not more. Its rules end before any drop.
     private func refuseToOpen() {
         let lines = situation.live.keys.compactMap(situation.container).map { member in
-            let text = member.environment["SPILO_CONFIGURATION"]?.reveal() ?? ""
+            let text = member.environment[Spilo.variables.configuration]?.reveal() ?? ""
             let settings = text.holds(RoleRules.end) ? JSONValue(spiloConfiguration: text) : nil
             return (settings?["postgresql"]?["pg_hba"]?.array ?? []).compactMap(\.string)
         }

@@ -131,7 +131,7 @@ extension DataCopy {
     /// Whether some of a member's data is outside of its directory.
     package static func hasTablespaces(in container: String, on node: NodeName) -> Question<Bool> {
         let program = """
-            ls -A "${PGDATA:-/home/postgres/pgdata/pgroot/data}/pg_tblspc" 2> /dev/null || :
+            ls -A "${PGDATA:-\(Spilo.paths.data)}/pg_tblspc" 2> /dev/null || :
             """
         return Question(on: node, within: .seconds(30), read: { !$0.isEmpty }) {
             try run(program, beside: container)
@@ -149,13 +149,13 @@ extension DataCopy {
                 exec docker exec \(id) sh -c "$program" "$@"
             fi
             exec docker run --rm --network none \(SetDataAside.placeOfData(in: id)) --volumes-from \(id):ro --entrypoint sh \
-            \(SetDataAside.image(of: id)) -c \(ShellWord.quoted(SetDataAside.unpacking))"$program" "$@"
+            \(SetDataAside.image(of: id)) -c \(ShellWord.quoted(Spilo.unpacking))"$program" "$@"
 
             """
     }
 
     /// The timeline is that of the newest file of the log: pg_control may tell the one before.
-    private static let inside = String(decoding: PackageResources.data_copy_sh, as: UTF8.self)
+    private static let inside = Spilo.script(PackageResources.data_copy_sh)
 
     static func read(_ output: [UInt8]) throws(AnswerProblem) -> DataCopy? {
         var copy = DataCopy()

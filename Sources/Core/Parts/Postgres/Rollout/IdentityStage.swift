@@ -61,9 +61,10 @@ struct IdentityStage: Stage {
 
     private func refuseScope(of name: MemberName, _ container: ObservedContainer) {
         let cluster = situation.desired.name.rawValue
-        for key in ["SCOPE", "PATRONI_SCOPE"] {
+        for key in [Spilo.variables.scope, "PATRONI_SCOPE"] {
             let shown = container.environment[key]
-            guard key == "SCOPE" || shown != nil, shown?.matches(cluster) != true else { continue }
+            guard key == Spilo.variables.scope || shown != nil, shown?.matches(cluster) != true
+            else { continue }
             draft.block(
                 code: .clusterNameMismatch, name,
                 seen: shown.map { "this member runs with \($0.words(for: key))" }
@@ -78,7 +79,7 @@ struct IdentityStage: Stage {
     /// Spilo keeps PATRONI_NAMESPACE from Patroni.
     private func refuseNamespace(of name: MemberName, _ container: ObservedContainer) {
         let wanted = situation.desired.postgres.namespace
-        let settings = container.environment["SPILO_CONFIGURATION"]
+        let settings = container.environment[Spilo.variables.configuration]
         let seen: String
         if case .plain(let text)? = settings, let own = Self.namespace(in: text.reveal()) {
             guard own != wanted else { return }
@@ -110,7 +111,7 @@ struct IdentityStage: Stage {
     }
 
     private func refuseEtcd(of name: MemberName, _ container: ObservedContainer) {
-        let key = "ETCD3_HOSTS"
+        let key = Spilo.variables.etcdHosts
         switch container.environment[key] {
         case nil:
             draft.block(
@@ -181,7 +182,8 @@ struct IdentityStage: Stage {
             else { continue }
             let expected = "the users postgres and \(postgres.replicationUser)"
             postgres.replicationUser =
-                container.variable("PGUSER_STANDBY")?.reveal() ?? Postgres.standard.replicationUser
+                container.variable(Spilo.variables.replicationUser)?.reveal()
+                ?? Postgres.standard.replicationUser
             let isNamed =
                 container.otherUser(than: postgres) == nil
                 && TextRule.roleName.isMet(by: postgres.replicationUser)
@@ -274,8 +276,11 @@ extension ObservedContainer {
     /// `PGUSER_STANDBY replicator`; `nil`: it has the users that the manifest gives every member, or does not tell.
     func otherUser(than postgres: Postgres) -> String? {
         for (key, usual, wanted) in [
-            ("PGUSER_SUPERUSER", "postgres", "postgres"),
-            ("PGUSER_STANDBY", Postgres.standard.replicationUser, postgres.replicationUser),
+            (Spilo.variables.superuser, "postgres", "postgres"),
+            (
+                Spilo.variables.replicationUser, Postgres.standard.replicationUser,
+                postgres.replicationUser
+            ),
         ] where variable(key) != nil || !hidesVariables {
             let shown = variable(key) ?? ObservedText(usual)
             if !shown.matches(wanted) { return shown.words(for: key) }

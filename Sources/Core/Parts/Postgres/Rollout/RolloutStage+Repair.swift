@@ -106,7 +106,7 @@ extension RolloutStage {
         func lacking(_ other: MemberName) -> [String] {
             // Another image may be declared for the other one alone.
             let changes = (draft.standings[other]?.changes ?? []).filter {
-                $0.field != "image" || $0.new == "\(container.image)"
+                $0.field != .image || $0.new == "\(container.image)"
             }
             let parameters = situation.pendingParameters(of: other).filter {
                 !isSetAnew($0.key)
@@ -127,7 +127,7 @@ extension RolloutStage {
                     + " again. " : "")
                 + "Read the member's log on \(member.node)"
                 + " (\(situation.desired.compose("logs", member.name)); the PostgreSQL log is"
-                + " in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put"
+                + " in \(Spilo.paths.serverLogs) in the container). To roll back, put"
                 + " the old value into the manifest (null for a setting that had none), and apply."
                 + otherwise)
         return true
@@ -168,7 +168,7 @@ extension RolloutStage {
             leader != nil && leader?.name != member.name
             && (standing.member.isComing || leader?.serves == false)
         guard standing.changes.isEmpty else {
-            let fields = standing.changes.map(\.field).joined(separator: ", ")
+            let fields = standing.changes.map(\.field.name).joined(separator: ", ")
             return draft.wait(
                 for: member.name,
                 "\(reason). Changes to \(fields) are postponed until the member is healthy"

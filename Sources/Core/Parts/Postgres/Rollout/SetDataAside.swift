@@ -34,7 +34,7 @@ package struct SetDataAside: Action.Task {
     ) throws(UnquotableText) -> String {
         """
         id=\(try ShellWord.quote(container))
-        volume=$(docker inspect -f '{{range .Mounts}}{{if eq .Destination "\(DataPlace.memberData)"}}\
+        volume=$(docker inspect -f '{{range .Mounts}}{{if eq .Destination "\(Spilo.paths.volume)"}}\
         {{or .Name .Source}}{{end}}{{end}}' "$id")
         folder=$(docker volume inspect -f '{{index .Options "device"}}' "$volume" 2> /dev/null || :)
         users=$([ -z "$volume" ] || docker ps --format '{{.Names}}' --filter "volume=$volume" \
@@ -92,19 +92,11 @@ package struct SetDataAside: Action.Task {
                 limit: limit))
     }
 
-    static let forgetting = String(decoding: PackageResources.forget_aside_sh, as: UTF8.self)
-
-    /// An image may be packed, and unpacks itself at its usual start. Its tools know less until then.
-    static let unpacking = """
-        if [ -e /a.tar.xz ]; then
-            { tar -xpJf /a.tar.xz -C / && ln -snf dash /bin/sh && rm /a.tar.xz; } >/dev/null 2>&1
-        fi
-
-        """
+    static let forgetting = Spilo.script(PackageResources.forget_aside_sh)
 
     /// What a restore has left, for programs beside a member's data.
     static let restored =
-        unpacking + String(decoding: PackageResources.restored_data_sh, as: UTF8.self)
+        Spilo.unpacking + Spilo.script(PackageResources.restored_data_sh)
 
     static let program =
         "set -e\n" + restored + String(decoding: PackageResources.set_aside_sh, as: UTF8.self)

@@ -1,5 +1,5 @@
 # Tells what the data of a member has, and what was committed in some spans of its log. See DataCopy.swift.
-cd "${PGDATA:-/home/postgres/pgdata/pgroot/data}" 2> /dev/null && [ -s global/pg_control ] ||
+cd "${PGDATA:-@PGDATA@}" 2> /dev/null && [ -s global/pg_control ] ||
     { echo empty; exit 0; }
 export TZ=UTC LC_ALL=C PATH="/usr/lib/postgresql/$(cat PG_VERSION)/bin:$PATH"
 control=$(pg_controldata .) || exit 1

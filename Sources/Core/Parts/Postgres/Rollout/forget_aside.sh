@@ -1,5 +1,5 @@
 # Deletes all that set_aside.sh has renamed, of a member that runs, and prints how many KiB that were.
-data=${PGDATA:-/home/postgres/pgdata/pgroot/data}
+data=${PGDATA:-@PGDATA@}
 used=$(readlink -f "$data/pg_wal")
 set --
 for old in "$data".aside-*; do

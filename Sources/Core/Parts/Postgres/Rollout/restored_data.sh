@@ -1,5 +1,5 @@
 # What a restore has left, for programs beside a member's data. See SetDataAside.swift.
-data=${PGDATA:-/home/postgres/pgdata/pgroot/data}
+data=${PGDATA:-@PGDATA@}
 notes=${data%/*}/backup
 # No member has started with it: Postgres writes its options at each start, and those of a restore
 # have that word.

@@ -9,8 +9,8 @@ struct LocalSettings: Codable, Equatable {
     var container: String
     var environment: [String: String]
 
-    private static let hosts = "ETCD3_HOSTS"
-    private static let configuration = "SPILO_CONFIGURATION"
+    private static let hosts = Spilo.variables.etcdHosts
+    private static let configuration = Spilo.variables.configuration
 
     /// Spilo has its monitor listen on IPv6, which containers seldom have: an error a second in Postgres'
     /// log, until somebody declares another address.

@@ -31,7 +31,7 @@ extension ManifestDraft {
                 common.resources.flatMap(resources),
                 .init(
                     "volumes",
-                    items: volumes(of: places, besides: [DataPlace.memberData, Backups.folder])),
+                    items: volumes(of: places, besides: [Spilo.paths.volume, Backups.folder])),
                 disk(of: places) { DataPlace.memberMount(of: $0.container).map { "\($0.source)" } }
                     .map { .init("dataPath", $0) },
                 disk(of: places) { FixedAtCreation.logVolume($0.container.service) }
@@ -46,7 +46,8 @@ extension ManifestDraft {
     /// As the first member has it that tells.
     var replicationUser: String {
         members.sorted { $0.key < $1.key }.lazy
-            .compactMap { $0.value.container.variable("PGUSER_STANDBY")?.reveal() }.first
+            .compactMap { $0.value.container.variable(Spilo.variables.replicationUser)?.reveal() }
+            .first
             ?? Postgres.standard.replicationUser
     }
 
@@ -122,9 +123,11 @@ extension ManifestDraft {
 
     /// Variables that follow from the rest of the manifest.
     private static let implied: Set = [
-        "SCOPE", "PATRONI_SCOPE", "SPILO_CONFIGURATION", "ETCD3_HOSTS", "PGVERSION",
-        "PGPASSWORD_SUPERUSER", "PGPASSWORD_STANDBY", "RESTAPI_CONNECT_ADDRESS",
-        "PG_CONNECT_ADDRESS", "PGUSER_STANDBY", "PGPORT", "APIPORT",
+        Spilo.variables.scope, "PATRONI_SCOPE", Spilo.variables.configuration,
+        Spilo.variables.etcdHosts, Spilo.variables.version,
+        Spilo.variables.superuserPassword, Spilo.variables.replicationPassword,
+        "RESTAPI_CONNECT_ADDRESS",
+        "PG_CONNECT_ADDRESS", Spilo.variables.replicationUser, "PGPORT", "APIPORT",
     ]
 
     /// As they are published. A manifest names both or none, and whoever has one keeps it.

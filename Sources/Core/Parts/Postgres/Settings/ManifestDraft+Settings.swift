@@ -74,7 +74,8 @@ extension ManifestDraft {
 
     /// SPILO_CONFIGURATION, which is JSON or YAML.
     func settings(of place: Place) -> JSONValue {
-        guard case .plain(let text)? = place.container.environment["SPILO_CONFIGURATION"] else {
+        guard case .plain(let text)? = place.container.environment[Spilo.variables.configuration]
+        else {
             return .object([:])
         }
         return JSONValue(spiloConfiguration: text.reveal()) ?? .object([:])
@@ -85,7 +86,7 @@ extension ManifestDraft {
         let all = places.map { place -> [String: JSONValue] in
             var base: JSONValue?
             if case .known(let text)? = blueprint.spec(place.address)?.environment[
-                "SPILO_CONFIGURATION"]
+                Spilo.variables.configuration]
             {
                 base = try? JSONText.value(of: text.reveal().utf8)
             }

@@ -4,7 +4,7 @@
 /// manifest says who may do without.
 enum PlainConnections {
     /// Spilo's variable. Where the manifest has it, that counts.
-    static let variable = "ALLOW_NOSSL"
+    static let variable = Spilo.variables.allowsPlainConnections
 
     private static let privateNetworks = [
         "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "169.254.0.0/16",
@@ -152,7 +152,7 @@ extension ObservedNode {
         let texts = files.filter {
             $0.key == Project.composePath || EnvironmentFile.service(of: $0.key) != nil
         }.values.map(\.content)
-        return texts.contains { $0.holds("SPILO_CONFIGURATION") }
+        return texts.contains { $0.holds(Spilo.variables.configuration) }
             && !texts.contains { $0.holds("pg_hba") && !$0.holds(RoleRules.standIn) }
     }
 }
@@ -165,7 +165,7 @@ extension ObservedContainer {
         case nil: return false
         case .plain(let text)? where text.isEmpty: return false
         default:
-            guard case .plain(let text)? = environment["SPILO_CONFIGURATION"],
+            guard case .plain(let text)? = environment[Spilo.variables.configuration],
                 text.reveal().holds("pg_hba"), !text.reveal().holds(RoleRules.standIn)
             else { return true }
             let settings = JSONValue(spiloConfiguration: text.reveal())

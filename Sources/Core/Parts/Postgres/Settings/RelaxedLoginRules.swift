@@ -37,8 +37,8 @@ extension Situation {
             let json = settings.flatMap { JSONValue(spiloConfiguration: $0) }
             return (json?["postgresql"]?["pg_hba"]?.array ?? []).compactMap(\.string)
         }
-        let old = rules(in: live.variable("SPILO_CONFIGURATION")?.reveal())
-        let new = rules(in: declared("SPILO_CONFIGURATION"))
+        let old = rules(in: live.variable(Spilo.variables.configuration)?.reveal())
+        let new = rules(in: declared(Spilo.variables.configuration))
         let allowsPlain = declared(PlainConnections.variable)?.isEmpty == false
         if allowsPlain {
             if live.variable(PlainConnections.variable)?.matches("") ?? true { return true }

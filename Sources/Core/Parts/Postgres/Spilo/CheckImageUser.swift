@@ -1,10 +1,6 @@
 /// Fails where the user `postgres` of an image could not read the files that only members may read: their TLS
 /// keys and the settings of backups. Spilo leaves that user's ID to the package manager.
 struct CheckImageUser: Action.Task, PreflightCheck {
-    /// The owner of those files, as `user:group`. Their mode is 0400, so only the user counts.
-    static let owner = "\(userID):103"
-    private static let userID = 101
-
     var image: ImageReference
     /// A server that has the image.
     var node: NodeName
@@ -22,7 +18,7 @@ struct CheckImageUser: Action.Task, PreflightCheck {
 
     var script: String {
         get throws(UnquotableText) {
-            let question = ShellWord.quoted(SetDataAside.unpacking + "id -u postgres")
+            let question = ShellWord.quoted(Spilo.unpacking + "id -u postgres")
             return """
                 image=\(try ShellWord.quote(image.text))
                 if ! user=$(docker run --rm --network none --entrypoint sh "$image" -c \(question)); then
@@ -30,8 +26,8 @@ struct CheckImageUser: Action.Task, PreflightCheck {
                 that is derived from Spilo" >&2
                   exit 74
                 fi
-                if [ "$user" != \(Self.userID) ]; then
-                  echo "the user postgres of $image has ID $user; expected \(Self.userID), the only ID that can read \
+                if [ "$user" != \(Spilo.owner.user) ]; then
+                  echo "the user postgres of $image has ID $user; expected \(Spilo.owner.user), the only ID that can read \
                 the TLS keys and the backup settings. No member was changed. Use an image with that ID: see \
                 docs/changes.md#the-images-user" >&2
                   exit 74

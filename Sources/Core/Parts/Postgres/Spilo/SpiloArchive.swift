@@ -41,7 +41,7 @@ extension ObservedContainer {
     /// archive has all that the copy needs.
     fileprivate var copiesByArchive: Bool {
         guard environment.keys.contains(where: Self.namesArchive) else { return false }
-        guard let settings = variable("SPILO_CONFIGURATION") else { return true }
+        guard let settings = variable(Spilo.variables.configuration) else { return true }
         guard case .plain(let text) = settings else { return false }
         return !text.reveal().contains("create_replica_method")
     }

@@ -34,8 +34,9 @@ enum OwnEntrypoint {
 
     /// How those begin that Spilo reads. Its own scripts set others.
     fileprivate static let settings = [
-        "PGUSER_", "PGPASSWORD_", "PGPORT", "APIPORT", "SCOPE", "NAMESPACE", "ETCD3_",
-        "SPILO_CONFIGURATION", "ALLOW_NOSSL", "RESTAPI_CONNECT_ADDRESS", "PG_CONNECT_ADDRESS",
+        "PGUSER_", "PGPASSWORD_", "PGPORT", "APIPORT", Spilo.variables.scope, "NAMESPACE", "ETCD3_",
+        Spilo.variables.configuration, Spilo.variables.allowsPlainConnections,
+        "RESTAPI_CONNECT_ADDRESS", "PG_CONNECT_ADDRESS",
         "AWS_", "WALG_",
     ]
 

@@ -23,25 +23,28 @@ extension ContainerBuilder {
             environment[PlainConnections.variable] = DeclaredText("true")
         }
         environment.merge([
-            "SCOPE": DeclaredText(desired.name.rawValue),
-            "ETCD3_HOSTS": DeclaredText(etcd),
-            "SPILO_CONFIGURATION": spiloConfiguration(of: member, environment),
-            "PGUSER_SUPERUSER": DeclaredText("postgres"),
-            "PGUSER_STANDBY": DeclaredText(postgres.replicationUser),
-            "PGPASSWORD_SUPERUSER": password(postgres.superuserSecret, for: "the superuser"),
-            "PGPASSWORD_STANDBY": password(postgres.replicationSecret, for: "replication"),
+            Spilo.variables.scope: DeclaredText(desired.name.rawValue),
+            Spilo.variables.etcdHosts: DeclaredText(etcd),
+            Spilo.variables.configuration: spiloConfiguration(of: member, environment),
+            Spilo.variables.superuser: DeclaredText("postgres"),
+            Spilo.variables.replicationUser: DeclaredText(postgres.replicationUser),
+            Spilo.variables.superuserPassword: password(
+                postgres.superuserSecret, for: "the superuser"),
+            Spilo.variables.replicationPassword: password(
+                postgres.replicationSecret, for: "replication"),
         ]) { $1 }
         var resources = member.pin?.resources?.over(postgres.resources) ?? postgres.resources
         // Docker's 64 MiB are too few for parallel queries, which then fail.
         resources.sharedMemory = resources.sharedMemory ?? .mebibytes(256)
         let kept = topology.kept[service] ?? FixedAtCreation()
         var data = [
-            VolumeMount(source: topology.dataSource(of: service), target: Self.dataDirectory)
+            VolumeMount(source: topology.dataSource(of: service), target: Spilo.paths.volume)
         ]
         if kept.hasLogVolume {
             data.append(
                 VolumeMount(
-                    source: .volume(FixedAtCreation.logVolume(service)), target: Self.logDirectory))
+                    source: .volume(FixedAtCreation.logVolume(service)),
+                    target: Spilo.paths.walVolume))
         }
         return ContainerSpec(
             service: service, node: member.node, role: .postgres(member.name), image: image,
@@ -50,35 +53,31 @@ extension ContainerBuilder {
             health: patroniHealth, resources: resources,
             // Postgres may need minutes to end its sessions and write its last checkpoint.
             stopGracePeriod: .seconds(300), chosen: chosen(for: member),
-            retired: ["PGUSER_ADMIN", "PGPASSWORD_ADMIN"],
+            retired: [Spilo.variables.adminUser, Spilo.variables.adminPassword],
             serviceInCompose: member.pin?.service)
     }
 
     /// Everything that the manifest does not say of this member.
-    private func chosen(for member: PlacedMember) -> Set<String> {
+    private func chosen(for member: PlacedMember) -> Set<ContainerField> {
         let postgres = desired.postgres
-        var fields: Set = [
-            "healthcheck", "stopGracePeriod", "command", "hostname", "environment.PGUSER_SUPERUSER",
-            "environment.PGUSER_STANDBY",
+        var fields: Set<ContainerField> = [
+            .healthcheck, .stopGracePeriod, .command, .hostname,
+            .environment(Spilo.variables.superuser),
+            .environment(Spilo.variables.replicationUser),
         ]
         if (member.pin?.resources ?? postgres.resources).sharedMemory == nil {
-            fields.insert("sharedMemory")
+            fields.insert(.sharedMemory)
         }
         // That it is the same etcd, `IdentityStage` sees to.
-        if desired.etcd.isOfOthers { fields.insert("environment.ETCD3_HOSTS") }
+        if desired.etcd.isOfOthers { fields.insert(.environment(Spilo.variables.etcdHosts)) }
         let declared = postgres.environment(of: member.pin)
-        for key in ["SPILO_PROVIDER", PlainConnections.variable, "PGVERSION"]
-        where declared[key] == nil { fields.insert("environment.\(key)") }
+        for key in [Spilo.variables.provider, PlainConnections.variable, Spilo.variables.version]
+        where declared[key] == nil { fields.insert(.environment(key)) }
         if topology.tags(of: member.name).isEmpty, postgres.spiloConfiguration == .object([:]) {
-            fields.insert("environment.SPILO_CONFIGURATION")
+            fields.insert(.environment(Spilo.variables.configuration))
         }
         return fields
     }
-
-    private static let dataDirectory = "/home/postgres/pgdata"
-
-    /// Below the folder that Spilo gives to its user at each start.
-    private static let logDirectory = dataDirectory + "/pgroot/wal"
 
     /// For people who read `docker compose ps`; Matriarch itself asks Patroni. `/liveness` and not
     /// `/health`: a replica that clones for an hour is not ill, and some restart what is "unhealthy".
@@ -93,14 +92,15 @@ extension ContainerBuilder {
     /// What a manifest may override.
     private func defaults(image: ImageReference) -> [String: DeclaredText] {
         var environment = [
-            "SPILO_PROVIDER": DeclaredText("local"),
+            Spilo.variables.provider: DeclaredText("local"),
             // The project's services connect without TLS, inside docker's network.
             PlainConnections.variable: DeclaredText("true"),
         ]
         // Others may have no such variable.
-        if let newest = image.spiloVersion {
-            let version = topology.majorVersion ?? desired.postgres.image.spiloVersion ?? newest
-            environment["PGVERSION"] = DeclaredText(String(version))
+        if let newest = Spilo.image(image).newestVersion {
+            let version =
+                topology.majorVersion ?? Spilo.image(desired.postgres.image).newestVersion ?? newest
+            environment[Spilo.variables.version] = DeclaredText(String(version))
         }
         return environment
     }
@@ -135,7 +135,7 @@ extension ContainerBuilder {
         var postgres = OnlyForNewContainers.cloning
         var fields: [String: JSONValue] = ["restapi": .object(restAPI)]
         if kept.hasLogVolume {
-            let place = JSONValue.object(["waldir": .string(Self.logDirectory + "/pg_wal")])
+            let place = JSONValue.object(["waldir": .string(Spilo.paths.walVolume + "/pg_wal")])
             postgres["basebackup"] = .array([.object(["checkpoint": .string("fast")]), place])
             fields["bootstrap"] = .object([
                 "initdb": .array(Self.initialization(environment) + [place])

@@ -1,0 +1,82 @@
+/// The facts about Zalando's Spilo image. They also hold for an image that is derived from it.
+enum Spilo {
+    static let paths = PostgresImage.Paths(
+        home: "/home/postgres", volume: "/home/postgres/pgdata",
+        root: "/home/postgres/pgdata/pgroot",
+        data: "/home/postgres/pgdata/pgroot/data",
+        // Below the directory whose owner Spilo corrects at each start.
+        walVolume: "/home/postgres/pgdata/pgroot/wal",
+        serverLogs: "/home/postgres/pgdata/pgroot/pg_log", programs: "/usr/lib/postgresql",
+        patroniService: "/etc/service/patroni")
+
+    /// Spilo leaves these IDs to the package manager, so `CheckImageUser` compares them with each new image.
+    static let owner = PostgresImage.Owner(user: 101, group: 103)
+
+    static let variables = PostgresImage.Variables(
+        scope: "SCOPE", configuration: "SPILO_CONFIGURATION", version: "PGVERSION",
+        etcdHosts: "ETCD3_HOSTS", superuser: "PGUSER_SUPERUSER",
+        superuserPassword: "PGPASSWORD_SUPERUSER", replicationUser: "PGUSER_STANDBY",
+        replicationPassword: "PGPASSWORD_STANDBY", adminUser: "PGUSER_ADMIN",
+        adminPassword: "PGPASSWORD_ADMIN", allowsPlainConnections: "ALLOW_NOSSL",
+        crontab: "CRONTAB", home: "PGHOME", root: "PGROOT", data: "PGDATA",
+        provider: "SPILO_PROVIDER")
+
+    /// Describes an image. What the image reports takes precedence over its name, which is all there is to go by
+    /// until a server has pulled it.
+    static func image(_ reference: ImageReference, reporting facts: ImageFacts? = nil)
+        -> PostgresImage
+    {
+        var image = PostgresImage(paths: paths, owner: owner, variables: variables)
+        image.newestVersion = facts?.newestVersion ?? reference.versionInName
+        // A release includes the four versions before its own, and five up to version 16.
+        image.majorVersions = image.newestVersion.map {
+            max(0, $0 - ($0 > 16 ? 4 : 5))...max(0, $0)
+        }
+        return image
+    }
+
+    /// Reads the facts from an image's environment; `nil` if the image is not built like Spilo.
+    static func facts(in environment: [String: ObservedText]) -> ImageFacts? {
+        guard environment[variables.root] != nil else { return nil }
+        let directories = environment["PATH"]?.reveal()?.split(separator: ":") ?? []
+        let versions = directories.filter { $0.hasPrefix(paths.programs + "/") }.compactMap {
+            Int($0.dropFirst(paths.programs.count + 1).prefix { $0 != "/" })
+        }
+        return ImageFacts(newestVersion: versions.filter((10..<100).contains).max())
+    }
+
+    /// The text of a resource script, with the image's paths in place of `@PGDATA@` and `@PGROOT@`.
+    static func script(_ resource: [UInt8]) -> String {
+        let parts = resource.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
+            .map { String(decoding: $0, as: UTF8.self) }
+        let values = [variables.data: paths.data, variables.root: paths.root]
+        var text = parts[0]
+        for (previous, part) in zip(parts, parts.dropFirst()) {
+            text += values[part] ?? (values[previous] == nil ? "@" + part : part)
+        }
+        return text
+    }
+
+    /// Shell code for a container that bypasses the image's entrypoint. A compressed image unpacks itself only at
+    /// its normal start, and lacks most programs until then.
+    static let unpacking = """
+        if [ -e /a.tar.xz ]; then
+            { tar -xpJf /a.tar.xz -C / && ln -snf dash /bin/sh && rm /a.tar.xz; } >/dev/null 2>&1
+        fi
+
+        """
+}
+
+extension ImageReference {
+    /// The `17` of `ghcr.io/zalando/spilo-17:4.0-p3`.
+    fileprivate var versionInName: Int? {
+        let words = name.split(separator: "-", maxSplits: 2, omittingEmptySubsequences: false)
+        guard words.count > 1, words[0] == "spilo", words[1].utf8.allSatisfy(\.isDigit) else {
+            return nil
+        }
+        return Int(words[1])
+    }
+
+    /// Whether the name is that of Zalando's own image or of a mirror: `spilo-17` with any tag.
+    var isPlainSpilo: Bool { versionInName.map { name == "spilo-\($0)" } ?? false }
+}
