@@ -30,7 +30,12 @@ struct RecoverStage: Stage {
                 expected: "at least one running member that still has its data",
                 remedy: "Start the stopped containers first: matriarch start.")
         }
-        let whole = declared.filter { answers[$0.name] != nil || EtcdStage(draft).hasData($0) }
+        // A volume that was emptied still exists. Only the member's log shows that its data is gone.
+        let whole = declared.filter {
+            answers[$0.name] != nil
+                || EtcdStage(draft).hasData($0)
+                    && observed.container($0.address)?.hasLostData != true
+        }
         guard whole.count <= voters.count / 2 else {
             return draft.block(
                 code: .etcdRecoveryNotNeeded, "etcd",
