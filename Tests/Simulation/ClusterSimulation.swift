@@ -57,7 +57,7 @@ struct ClusterSimulation: Sendable {
         world.setFaults(Faults())
         world.look { $0.calm() }
         await world.time.sleep(for: .seconds(90))
-        await letDataWorkEnd(in: world)
+        await world.letDataWorkEnd()
         var complaints: [String] = []
         for round in 0..<Self.rounds {
             let controller = Controller(100 + round, in: world)
@@ -72,7 +72,7 @@ struct ClusterSimulation: Sendable {
             guard end.isConverged, let blueprint = end.blueprint else { continue }
             // What an empty plan left to itself has come right by then.
             await world.time.sleep(for: .seconds(30))
-            await letDataWorkEnd(in: world)
+            await world.letDataWorkEnd()
             complaints = world.look { story.complaints(about: $0, blueprint) }
             if complaints.isEmpty { return await want(in: world) }
             // A plan that says so looks again.
@@ -82,13 +82,6 @@ struct ClusterSimulation: Sendable {
             complaints = ["S11: the plan is not empty after \(Self.rounds) calm rounds"]
         }
         return complaints + [world.look { $0.description }] + log
-    }
-
-    /// Clones and rewinds, which may take half an hour.
-    private func letDataWorkEnd(in world: Simulated) async {
-        for _ in 0..<60 where world.look({ $0.isDataWorkedOn }) {
-            await world.time.sleep(for: .seconds(60))
-        }
     }
 
     /// An operator wants something once all is well: it comes, and asking again changes nothing.
@@ -181,7 +174,7 @@ struct ClusterSimulation: Sendable {
     static func settled(_ shape: Shape) throws -> Start {
         guard let place = settledWorlds[shape] else { preconditionFailure("no start of \(shape)") }
         return try place.start.withLock { start in
-            let made = try start ?? settle(shape)
+            let made = try start ?? settle(shape.desired, as: shape)
             start = made
             return made
         }
@@ -191,13 +184,12 @@ struct ClusterSimulation: Sendable {
         uniqueKeysWithValues: Shape.allCases.map { ($0, SettledWorld()) })
 
     /// Whoever needs the same one waits for it.
-    private final class SettledWorld: Sendable {
+    final class SettledWorld: Sendable {
         let start = Mutex<Start?>(nil)
     }
 
-    private static func settle(_ shape: Shape) throws -> Start {
+    static func settle(_ desired: Desired, as shape: Shape? = nil) throws -> Start {
         let time = VirtualTime()
-        let desired = shape.desired
         let world = Simulated(World(of: desired, seed: Seed(1)), time: time)
         if shape == .empty { return Start(world: world.look { $0 }) }
         let log = time.run { () async -> [String] in

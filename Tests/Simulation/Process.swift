@@ -16,6 +16,10 @@ struct Process: Sendable {
     var interruptedAfter: Duration?
     /// How long after that it is interrupted again, which ends it.
     var insistsAfter: Duration?
+    /// Runs instead of `goal`.
+    var procedure: (any Procedure)?
+    /// `nil` for the commands that need no secrets.
+    var secrets: Secrets? = Shape.secrets
 
     private var world: Simulated { controller.world }
     private var time: VirtualTime { controller.world.time }
@@ -31,6 +35,8 @@ struct Process: Sendable {
         /// The worst that a plan of it said of a step, and what came of it.
         var announced = Disruption.none
         var felt = Felt()
+        /// The command would exit with 0.
+        var isSuccess = false
 
         /// What the first plan says.
         fileprivate mutating func learn(_ shown: Look) {
@@ -90,7 +96,7 @@ struct Process: Sendable {
         let parser = RememberingParser(world)
         let memory = LastLook()
         var session = PlanningSession(
-            desired, Shape.secrets, for: goal,
+            desired, secrets, for: goal,
             options: options,
             time: time,
             key: ContentKey(desired.name, Shape.secrets, cost: 2),
@@ -117,24 +123,67 @@ struct Process: Sendable {
     }
 
     private func work() async -> End {
+        let result = Outcome()
+        do {
+            if let procedure {
+                let user = Steps(process: self, outcome: result)
+                try await ProcedureRunner(session(PlanOptions()), shell: controller, for: user).run(
+                    procedure)
+            } else {
+                try await apply(result)
+            }
+            result.end.withLock { $0.isSuccess = true }
+        } catch Refusal.stopped, Refusal.remains, Refusal.withoutEffect, Refusal.down, Refusal
+            .unseen
+        {
+            // What is left is for the next apply.
+        } catch {
+            let reason = (error as? Refusal)?.lines(about: desired.name).joined() ?? "\(error)"
+            result.end.withLock { $0.failure = "refused: \(reason)" }
+        }
+        return result.end.withLock { $0 }
+    }
+
+    private final class Outcome: Sendable {
+        let end = Mutex(End())
+    }
+
+    /// Applies the goals of a procedure, as the program does.
+    private struct Steps: ProcedureUser {
+        let process: Process
+        let outcome: Outcome
+
+        func report(_ notice: ProcedureNotice) {
+            guard case .messages(let lines) = notice else { return }
+            for line in lines { process.check("a message", line) }
+        }
+
+        func reach(_ step: ProcedureGoal) async throws {
+            var process = process
+            (process.goal, process.desired) = (step.goal, step.desired ?? process.desired)
+            if step.goal == .manifest { process.secrets = Shape.secrets }
+            try await process.apply(outcome)
+        }
+    }
+
+    private func apply(_ outcome: Outcome) async throws {
         let (interrupts, interrupt) = AsyncStream.makeStream(of: Void.self)
         let order = ApplyRequest(
             isUnattended ? .unattended : .answered, accepted: accepted, patience: .seconds(20),
             author: author)
-        let end = Mutex(End())
         let watched = Mutex<Watched?>(nil)
         let user = User(interrupts: interrupts, order: order) { news in
             switch news {
             case .planned(let look):
                 checkTexts(of: look)
-                end.withLock { $0.learn(look) }
+                outcome.end.withLock { $0.learn(look) }
             case .begins(let look):
                 watched.withLock { $0 = Watched(look) }
                 let worst = look.plan.steps.map(\.disruption).max() ?? .none
-                end.withLock { $0.announced = max($0.announced, worst) }
+                outcome.end.withLock { $0.announced = max($0.announced, worst) }
                 begins(look, interrupt)
             case .ended(let report, _): watched.withLock { $0?.report = report }
-            case .nothingWasLeft: end.withLock { $0.failure = "somebody else did it" }
+            case .nothingWasLeft: outcome.end.withLock { $0.failure = "somebody else did it" }
             case .completed(let look): checkTexts(of: look)
             default: break
             }
@@ -143,20 +192,8 @@ struct Process: Sendable {
         }
         let engine = engine(
             session(PlanOptions(accepting: accepted.intersection([.dataLoss]))), for: user)
-        do {
-            try await engine.run(accepting: accepted)
-        } catch Refusal.stopped, Refusal.remains, Refusal.withoutEffect, Refusal.down,
-            Refusal.unseen
-        {
-            // What is left is for the next apply.
-        } catch {
-            let reason = (error as? Refusal)?.lines(about: desired.name).joined() ?? "\(error)"
-            end.withLock { $0.failure = "refused: \(reason)" }
-        }
-        return end.withLock {
-            $0.report = watched.withLock { $0?.report }
-            return $0
-        }
+        defer { outcome.end.withLock { $0.report = watched.withLock { $0?.report } } }
+        try await engine.run(accepting: accepted)
     }
 
     /// Agrees to every plan.
@@ -189,7 +226,7 @@ struct Process: Sendable {
             await time.sleep(for: last.took)
             observed = last.observed.later(by: (began - last.at).components.seconds)
         } else {
-            observed = await observer.observe(goal.isRemoval ? goal.needs : [])
+            observed = await observer.observe(goal.needs)
             if let sight, sight == controller.sight() {
                 let seen = LastLook.Seen(
                     observed: observed, sight: sight, at: began, took: time.now - began)
@@ -227,7 +264,7 @@ struct Process: Sendable {
         }
         controller.mayRisk(
             risks(of: look.plan), forMembers: Set(look.topology.members.map(\.name)),
-            restarting: Set(restarts))
+            restarting: Set(restarts), for: goal)
         world.look { $0.oracle.switchoverIsSettled() }
     }
 

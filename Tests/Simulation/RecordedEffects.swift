@@ -17,7 +17,11 @@ struct RecordedEffects: EffectSource {
     ) throws(MissingFact) -> [Effect] {
         let effects = try base.effects(of: action, seeing: observed)
         for case .command(let command, let node) in effects {
-            guard let operation = operation(of: action, command, node) else { continue }
+            guard
+                let operation =
+                    operation(of: action, command, node)
+                    ?? featureOperation(of: action, command, observed)
+            else { continue }
             controller.record(command, on: node, as: operation)
         }
         return effects
@@ -111,9 +115,52 @@ struct RecordedEffects: EffectSource {
             let file = Self.file(command.script.input)
             return .write([WrittenFile(path: Maintenance.note.path, file: file)], composed: nil)
         case .task(let any):
+            if let operation = Self.dataOperation(any.task) { return .data(operation) }
+            if any.task is GiveCertificates || any.task is LoadFirewall || any.task is GiveRoles {
+                return nil
+            }
             // Without a mark it changes nothing that runs.
             return any.task.traits(in: blueprint.topology).words.mark == nil ? .nothing : nil
         case .patroni: return .nothing
+        }
+    }
+
+    private static func dataOperation(_ task: any Action.Task) -> DataOperation? {
+        switch task {
+        case let task as SetDataAside: .setAside(task)
+        case let task as RestoreData: .restore(task)
+        case let task as OwnTimeline: .ownTimeline(task)
+        case let task as ForgetLeaders: .forgetLeaders(system: task.system)
+        case let task as FoundEtcd: .foundEtcd(task.member)
+        default: nil
+        }
+    }
+
+    /// The effects of TLS, the firewall and roles.
+    private func featureOperation(of action: Action, _ command: Command, _ observed: Observed)
+        -> Operation?
+    {
+        let desired = blueprint.topology.desired
+        switch action.task {
+        case let task as GiveCertificates:
+            let files = try? task.files(Facts(blueprint: blueprint, observed: observed))
+            return files.map { writing($0, on: task.node) }
+        case let task as LoadFirewall:
+            guard let rules = task.rules else { return .removeFiles([Firewall.path]) }
+            // Rules count once they are confirmed over a new connection.
+            return command.script.needsNewConnection
+                ? writing([rules.file(of: desired)], on: task.node) : .nothing
+        case let task as GiveRoles:
+            var roles: [String: ObservedCatalog.Role] = [:]
+            for name in task.changes.map(\.name) {
+                roles[name] = desired.postgres.catalog.roles[name].map {
+                    ObservedCatalog.Role(
+                        login: $0.mayLogIn ?? false, connections: $0.connections, given: [],
+                        mark: PasswordMarks(blueprint)?.mark(of: name, $0))
+                }
+            }
+            return .giveRoles(roles)
+        default: return nil
         }
     }
 

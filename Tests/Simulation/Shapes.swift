@@ -17,6 +17,8 @@ enum Shape: String, CaseIterable, Sendable {
         "superuser": Secret(Leak.mark + "one"), "replication": Secret(Leak.mark + "two"),
         "service": Secret(Leak.mark + "three"),
         "access-key": Secret(Leak.mark + "six"), "secret-key": Secret(Leak.mark + "seven"),
+        "app": Secret(Leak.mark + "nine"),
+        "authority": Secret(Leak.mark + "3f9c1be07a5d48e2b6c0917d4aef5382"),
     ])
 
     var desired: Desired {

@@ -22,7 +22,8 @@ struct Simulate: ParsableCommand {
     @Flag(
         help: """
             Play these stories alone: every seed has one, else every fourth. takeovers: a server is \
-            taken over. poolers: clients wait while the lead moves.
+            taken over. poolers: clients wait while the lead moves. operations: restores, recoveries \
+            and other commands, which every seed has.
             """)
     var only: Kind?
 
@@ -70,8 +71,12 @@ struct Simulate: ParsableCommand {
         print("\nand with clients that wait at a pooler while the lead moves")
         let waiting = PoolerStory(number: number).play(starts, isTold: true)
         for line in waiting.trace { print(line) }
+        let operation = OperationStory(seed: number)
+        print("\nand \(operation.told)")
+        let operated = operation.play(isTold: true)
+        for line in operated.trace { print(line) }
         let problems =
-            ending.problems + run.violations + taken.problems + waiting.problems
+            ending.problems + run.violations + taken.problems + waiting.problems + operated.problems
         print(problems.isEmpty ? "every promise was kept" : problems.joined(separator: "\n"))
         if !problems.isEmpty { throw ExitCode(1) }
     }
@@ -79,7 +84,7 @@ struct Simulate: ParsableCommand {
 
 /// Stories that a seed has besides its own.
 enum Kind: EnumerableFlag {
-    case takeovers, poolers
+    case takeovers, poolers, operations
 }
 
 /// A range of seeds, played side by side.
@@ -138,6 +143,9 @@ struct Seeds: Sendable {
         }
         if only == .poolers || only == nil && number % 4 == 2 {
             others = PoolerStory(number: number).play(starts).problems
+        }
+        if only == .operations || only == nil {
+            others += OperationStory(seed: number).play().problems
         }
         if only != nil { return others }
         let story = Story(seed: number)

@@ -94,6 +94,7 @@ extension World {
         hasher.combine(revision)
         hasher.combine(liar?.tale(at: now))
         hasher.combine(store)
+        hasher.combine(dataRevision)
         hasher.combine(dcs.leader)
         hasher.combine(dcs.sync)
         hasher.combine(dcs.timeline)

@@ -218,7 +218,7 @@ struct Story: Sendable {
                 }
             }
         }
-        if desired.components[Backups.self] != nil, world.store.copies.isEmpty {
+        if desired.components[Backups.self] != nil, world.store.lineages.isEmpty {
             complaints.append("there is no backup")
         }
         let live = world.dcs.configuration ?? .null

@@ -133,7 +133,8 @@ private struct Judgement {
         case .operation(let operation):
             switch operation {
             // What is forgotten was removed before, which is judged.
-            case .nothing, .pull, .start, .up(_, recreating: false), .forget, .backUp: return nil
+            case .nothing, .pull, .start, .up(_, recreating: false), .forget, .backUp, .giveRoles:
+                return nil
             case .up(let address, recreating: true) where wantsOtherEtcd(address): return nil
             case .write(let files, let composed):
                 return composed.flatMap { complaint(aboutData: $0, on: deed.node) }
@@ -146,7 +147,7 @@ private struct Judgement {
             where mayGo(MemberName(address.service.rawValue), deed):
                 return nil
             case .removeFiles, .up, .stop, .restart, .remove, .destroy, .deleteVolume,
-                .removeDirectory:
+                .removeDirectory, .data:
                 return what
             }
         }

@@ -5,6 +5,12 @@ extension World {
     /// What a replica does once its Postgres runs.
     func afterStart(_ key: VolumeKey) -> Instance.Activity {
         if data[key]?.hasDiverged == true { return .stuck }
+        // No timeline leads from one history to another.
+        if let leader = dcs.leader.flatMap(directory(of:)),
+            leader.identity.history != data[key]?.identity.history
+        {
+            return .stuck
+        }
         return archiveLasts.map { .replaying(until: now + $0) } ?? .following
     }
 

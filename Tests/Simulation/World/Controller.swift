@@ -44,10 +44,11 @@ final class Controller: NodeShell, WebClient, NodeHolder {
     /// What a person wants of it, and accepted of its plan.
     func mayRisk(
         _ hazards: [String: Set<ServiceName>], forMembers staying: Set<MemberName>,
-        restarting restarts: Set<MemberName>
+        restarting restarts: Set<MemberName>, for goal: Goal
     ) {
         world.look {
             $0.controllers[number]?.restarts = restarts
+            $0.controllers[number]?.goal = goal
             $0.controllers[number]?.accepted = hazards
             $0.controllers[number]?.staying = staying
         }
@@ -77,6 +78,7 @@ final class Controller: NodeShell, WebClient, NodeHolder {
         }
         await time.sleep(for: world.latency)
         let now = time.now
+        if !isLook, let result = try answerAboutData(query.script.text, on: node) { return result }
         let isForRemnants = query.script.text.hasSuffix("list_remnants\n")
         let isForBackups = !isLook && query.script.text.holds(Backups.program)
         let isForLeader = !isLook && query.script.text.holds("IDENTIFY_SYSTEM")
@@ -125,6 +127,21 @@ final class Controller: NodeShell, WebClient, NodeHolder {
         return CommandResult(status: .exited(0), output: answer)
     }
 
+    private func answerAboutData(_ script: String, on node: NodeName) throws(NoAnswer)
+        -> CommandResult?
+    {
+        let now = time.now
+        let (result, isHeard) = world.state.withLock { state in
+            Simulated.advance(&state, to: now)
+            let isHeard =
+                state.world.controllers[number]?.isAlive == true && state.world.logsInto(node)
+                && Self.lostReading(node, &state, now) == nil
+            return (state.world.answer(to: script, on: node), isHeard)
+        }
+        guard isHeard || result == nil else { throw .unreachable("no route to host") }
+        return result
+    }
+
     /// Until no command runs there.
     private func awaitEnd(
         on node: NodeName, limit: Duration
@@ -165,6 +182,8 @@ final class Controller: NodeShell, WebClient, NodeHolder {
 
     func perform(_ command: Command, on node: NodeName) async throws(NoAnswer) -> CommandResult {
         if command.summary == HistoryCommands.appending { return try remember(command, on: node) }
+        // The simulated archive is never behind.
+        if command.script.text.hasSuffix(" flush\n") { return CommandResult(status: .exited(0)) }
         let now = time.now
         let known =
             operations.withLock { $0[Sent(command, on: node)] } ?? Self.noteOfTried(command)

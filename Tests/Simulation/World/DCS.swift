@@ -11,6 +11,8 @@ struct DCS: Sendable {
     /// As `GET /history` shows it; written by whoever leads.
     var history: [JSONValue] = []
     var isInitialized = false
+    /// The system identifier of the cluster. Patroni refuses to run data of another system.
+    var system = DataIdentity().system
     var isPaused = false
     /// The synchronous standby, in synchronous mode.
     var sync: MemberName?
@@ -69,16 +71,6 @@ extension World {
             dcs.history.append(.array(line))
         }
     }
-}
-
-/// A data directory.
-struct DataDirectory: Sendable {
-    /// Postgres cannot start from it.
-    var isWrecked = false
-    /// It has what the leader has not: it starts and never streams.
-    var hasDiverged = false
-    /// It led, and went down without a word.
-    var needsRewind = false
 }
 
 /// Patroni and Postgres in one running container: two processes, of which each may die alone.

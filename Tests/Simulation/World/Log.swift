@@ -31,10 +31,28 @@ struct Log: Sendable {
         if copies[member, default: Place()] < sent { copies[member] = sent }
     }
 
-    /// - Returns: how many confirmed rows the new leader lacks.
-    mutating func promote(_ member: MemberName) -> Int {
+    /// Sets how far a member's data goes after the data was replaced; `nil`: it has none.
+    mutating func place(_ place: Place?, of member: MemberName) {
+        // A place from the log of servers that were lost means nothing in this one.
+        copies[member] = place.map { $0.branch < forks.count ? $0 : confirmed }
+    }
+
+    /// A member commits rows on a branch of its own, while the leader goes on.
+    mutating func diverge(_ member: MemberName, rows: Int) {
         let own = copies[member, default: Place()]
-        var (one, other) = (own, confirmed)
+        forks.append(own)
+        copies[member] = Place(branch: forks.count - 1, rows: own.rows + rows)
+    }
+
+    /// Where each earlier branch was left on the way to a place, the oldest first.
+    func ancestry(of place: Place) -> [Place] {
+        let fork = forks[place.branch]
+        return fork.branch == 0 ? [] : ancestry(of: fork) + [fork]
+    }
+
+    /// How many rows the first place has that the second one lacks.
+    func rows(of place: Place, beyond own: Place) -> Int {
+        var (one, other) = (own, place)
         while one.branch != other.branch {
             if one.branch > other.branch {
                 one = forks[one.branch]
@@ -42,7 +60,13 @@ struct Log: Sendable {
                 other = forks[other.branch]
             }
         }
-        let lost = confirmed.rows - min(one.rows, other.rows)
+        return place.rows - min(one.rows, other.rows)
+    }
+
+    /// - Returns: how many confirmed rows the new leader lacks.
+    mutating func promote(_ member: MemberName) -> Int {
+        let own = copies[member, default: Place()]
+        let lost = rows(of: confirmed, beyond: own)
         forks.append(own)
         confirmed = Place(branch: forks.count - 1, rows: own.rows)
         copies[member] = confirmed

@@ -25,6 +25,9 @@ enum Operation: Sendable {
     case deleteVolume(String)
     /// Removes all of Matriarch's files.
     case removeDirectory
+    case data(DataOperation)
+    /// Creates or changes these roles in the leader's database.
+    case giveRoles([String: ObservedCatalog.Role])
 
     /// Whether something that runs goes down by it.
     var takesDown: Bool {
@@ -55,6 +58,8 @@ enum Operation: Sendable {
         case .promote(let name): "promote \(name)"
         case .removeEtcd(let name): "remove \(name) from etcd"
         case .forget(let name): "forget \(name)"
+        case .data(let operation): operation.told
+        case .giveRoles(let roles): "give the roles \(roles.keys.sorted())"
         case .backUp: "make a backup"
         }
     }

@@ -7,9 +7,10 @@ extension World {
         switch operation {
         case .nothing, .write, .removeFiles, .reload, .addLearner, .promote, .removeEtcd, .forget:
             .milliseconds(seed.number(30...300))
-        case .start, .deleteVolume, .removeDirectory: .milliseconds(seed.number(200...800))
+        case .start, .deleteVolume, .removeDirectory, .giveRoles:
+            .milliseconds(seed.number(200...800))
         case .pull: .milliseconds(seed.number(200...6000))
-        case .up, .stop, .restart, .remove, .backUp, .destroy:
+        case .up, .stop, .restart, .remove, .backUp, .destroy, .data:
             .milliseconds(seed.number(500...3500))
         }
     }
@@ -54,6 +55,12 @@ extension World {
                     "S2: the leader is destroyed while \(others.sorted()) could be promoted",
                     at: now)
             }
+            return nil
+        case .data(let operation):
+            oracle.dataIsReplaced(by: operation, in: self)
+            return nil
+        case .start(let address):
+            oracle.starts(address.service, in: self)
             return nil
         case .removeEtcd(let name):
             oracle.etcdLoses(name, "removal of \(name)", in: self)
@@ -151,6 +158,11 @@ extension World {
             servers[node]?.files = [:]
             return nil
         case .backUp: return backUp(from: node)
+        case .data(let operation): return perform(operation)
+        case .giveRoles(let roles):
+            catalogs[dcs.system, default: ObservedCatalog()].roles.merge(roles) { $1 }
+            dataRevision += 1
+            return nil
         case .addLearner(let name, let url): return addLearner(name, url)
         case .promote(let name): return promote(name)
         case .removeEtcd(let name):

@@ -4,7 +4,9 @@
 extension Oracle {
     /// A voter's process is about to stop by our hand. Only a person may take the quorum.
     mutating func etcdStops(_ name: EtcdName, _ what: String, in world: World) {
-        guard world.etcd.isBorn, world.etcd.running[name] != nil else { return }
+        guard world.etcd.isBorn, world.etcd.running[name] != nil, !stopsCluster(in: world) else {
+            return
+        }
         let voters = world.etcd.voters
         guard voters.contains(where: { $0.name == name.rawValue }) else { return }
         // Of one or two that live none can be spared, in whatever order; of three there is one.

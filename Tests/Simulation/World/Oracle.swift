@@ -47,6 +47,11 @@ struct Oracle: Sendable {
     private var seenRevision = -1
     /// Who acted last.
     var actor: Int?
+    var choice: Choice?
+    /// The ids of the data directories that must not disappear.
+    var protected: Set<Int> = []
+    /// Containers whose last start was a person's.
+    var startedByHand: Set<ServiceName> = []
 
     static let grace = Duration.seconds(5)
     /// How long a lost connection may go unnoticed.
@@ -94,6 +99,7 @@ struct Oracle: Sendable {
             lastRunning[member.name] = now
         }
         lookAtEtcd(world)
+        if !protected.isEmpty { lookForEarlierData(world) }
         if !world.waiting.isEmpty { lookForHeldClients(world) }
         guard seenRevision != world.revision else { return }
         seenRevision = world.revision
@@ -155,6 +161,7 @@ struct Oracle: Sendable {
     /// Called as a command that takes a member down is sent.
     mutating func memberGoesDown(_ member: MemberName, by verb: String, in world: World) {
         let now = world.now
+        if verb == "stop of", stopsCluster(in: world) { return }
         // The only member may be the leader that cannot be heard: a person accepted that by name.
         if counted(world) == [member], isAccepted("outage", of: member.service, in: world) {
             downByUs.insert(member)
@@ -176,7 +183,8 @@ struct Oracle: Sendable {
             note("S1: \(verb) \(member) cuts off what makes its data whole", at: now)
         }
         if !verb.hasPrefix("removal") { dumpIsCut(member, by: verb, in: world) }
-        let isRepair = verb == "restart of" || verb == "reinitialisation of"
+        let isRebuild = if case .rebuilt(member, _) = goal(in: world) { true } else { false }
+        let isRepair = verb == "restart of" || verb == "reinitialisation of" && !isRebuild
         if isRepair, !isHealthyCopy(member, in: world), let last = lastHealthy[member],
             now - last < .seconds(10)
         {

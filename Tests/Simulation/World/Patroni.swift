@@ -70,7 +70,9 @@ extension World {
         case .booting(let until) where now >= until: instance.activity = .idle
         case .idle: leaveIdle(key, &instance)
         case .bootstrapping(let until) where now >= until:
-            data[key] = DataDirectory()
+            let identity = newSystem()
+            data[key] = newDirectory(identity)
+            dcs.system = identity.system
             dcs.isInitialized = true
             dcs.configuration = .object([
                 "ttl": .int(30), "loop_wait": .int(10), "retry_timeout": .int(10),
@@ -79,11 +81,11 @@ extension World {
             ])
             take(lead: member, &instance)
         case .cloning(let until) where now >= until:
-            if dcs.leader == nil {
-                instance.activity = .idle
-            } else {
-                data[key] = DataDirectory()
+            if let leader = dcs.leader {
+                data[key] = newDirectory(directory(of: leader)?.identity ?? DataIdentity())
                 instance.activity = .starting(until: now + .seconds(1))
+            } else {
+                instance.activity = .idle
             }
         case .starting(let until) where now >= until:
             instance.applied = dcs.wanted
@@ -166,7 +168,9 @@ extension World {
 
     private mutating func leaveIdle(_ key: VolumeKey, _ instance: inout Instance) {
         switch data[key] {
-        case .some(let directory) where directory.isWrecked: instance.activity = .failing
+        case .some(let directory)
+        where directory.isWrecked || directory.identity.system != dcs.system:
+            instance.activity = .failing
         case .some(let directory)
         where directory.needsRewind && dcs.leader.map { $0.rawValue != key.volume } ?? false:
             instance.activity = .rewinding(until: now + rewindTime())
@@ -193,6 +197,8 @@ extension World {
         dcs.lastLeader = member
         dcs.leaderSeen = now
         data[VolumeKey(node: instance.node, volume: member.rawValue)]?.needsRewind = false
+        data[VolumeKey(node: instance.node, volume: member.rawValue)]?.isUnused = false
+        oracle.leads(member, with: directory(of: member)?.identity, at: now)
         ghosts = Roster()
         dcs.timeline += 1
         instance.dcsSeen = now
@@ -263,6 +269,15 @@ extension World {
         guard dcs.leader == nil, dcs.isInitialized, !dcs.isPaused,
             now - dcs.vacantSince > .seconds(1)
         else { return }
+        // A member that was promoted during a pause takes the free key at once.
+        for (member, var instance) in instances where instance.isLeading && instance.answers {
+            let key = VolumeKey(node: instance.node, volume: member.rawValue)
+            guard data[key]?.hasDiverged == true else { continue }
+            data[key]?.hasDiverged = false
+            take(lead: member, &instance)
+            instances[member] = instance
+            return restream(besides: member)
+        }
         let candidates = instances.filter {
             $0.value.mayLead && hasData($0.key) && $0.value.lag < 32 << 20
                 && hasQuorum(from: $0.value.node)
@@ -294,7 +309,7 @@ extension World {
     private func hasData(_ member: MemberName) -> Bool {
         guard let node = instances[member]?.node else { return false }
         return data[VolumeKey(node: node, volume: member.rawValue)]
-            .map { !$0.isWrecked && !$0.hasDiverged } ?? false
+            .map { !$0.isWrecked && !$0.hasDiverged && $0.identity.system == dcs.system } ?? false
     }
 }
 

@@ -22,6 +22,7 @@ extension World {
         guard !stopped.isEmpty else { return }
         let address = seed.pick(stopped.sorted())
         tell("a person starts \(address)")
+        oracle.startedByHand.insert(address.service)
         run(address)
     }
 
@@ -54,6 +55,7 @@ extension World {
     mutating func cloneAnew(_ member: MemberName, on node: NodeName) {
         data[VolumeKey(node: node, volume: member.rawValue)] = nil
         instances[member]?.isHeld = false
+        instances[member]?.restarts += 1
         let end = now + cloneTime()
         instances[member]?.activity = .cloning(until: end)
     }

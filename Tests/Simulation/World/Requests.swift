@@ -169,6 +169,7 @@ extension World {
         if meetsFault, seed.oneIn(2) { return reply(200, "", isLost: true) }
         dcs.configuration = Self.merged(live, body)
         dcs.configurationChangedAt = now
+        if body["pause"] == .null { dcs.isPaused = false }
         return reply(200, (dcs.configuration ?? .null).canonicalText, isLost: meetsFault)
     }
 

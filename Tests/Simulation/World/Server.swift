@@ -44,6 +44,8 @@ struct ControllerState: Sendable {
     var clientsAreFreeSince: Duration? = .zero
     /// Whose Postgres an operator wants restarted.
     var restarts: Set<MemberName> = []
+    /// What its plan is for. Some goals are exceptions to the guarantees by their names.
+    var goal = Goal.manifest
 }
 
 /// A server: reachable or not, with docker on it.
@@ -70,7 +72,7 @@ struct Server: Sendable {
     /// Of a recreation that was cut short: a second container of the service, which does not run.
     var leftovers: [ServiceName: WorldContainer] = [:] { didSet { stamp &+= 1 } }
     /// Counts changes of what its probe shows.
-    private(set) var stamp = 0
+    var stamp = 0
 
     /// docker starts what ran when it ended.
     mutating func powerUp(at clock: Int64) {

@@ -106,3 +106,10 @@ final class Simulated: Sendable {
         }
     }
 }
+
+extension Simulated {
+    /// Waits for clones and rewinds, which may take half an hour.
+    func letDataWorkEnd() async {
+        for _ in 0..<60 where look({ $0.isDataWorkedOn }) { await time.sleep(for: .seconds(60)) }
+    }
+}

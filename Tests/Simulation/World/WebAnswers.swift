@@ -85,11 +85,14 @@ extension World {
     private func ownAnswer(_ member: MemberName) -> WebAnswer? {
         guard let instance = instances[member], instance.answers else { return nil }
         let standing = standing(of: instance)
+        let identity =
+            data[VolumeKey(node: instance.node, volume: member.rawValue)]?.identity
+            ?? DataIdentity(system: dcs.system)
         var fields: [String: JSONValue] = [
             "state": .string(standing.own), "role": .string(standing.role),
-            "server_version": .int(170_011),
+            "server_version": .int(Int64(identity.majorVersion) * 10_000 + 11),
             "dcs_last_seen": .int(clock - (now - instance.dcsSeen).components.seconds),
-            "database_system_identifier": .string("7711251676128313387"),
+            "database_system_identifier": .string(identity.system),
             "patroni": .object([
                 "version": .string("4.0.7"),
                 "scope": .string(base.name.rawValue),
@@ -396,6 +399,6 @@ extension LoadedConfiguration.Server {
         self.name = name
         host = place.first.map(String.init) ?? ""
         port = place.last.flatMap { UInt16($0) } ?? 0
-        check = words.last.flatMap { UInt16($0) } ?? 0
+        check = words.drop { $0 != "port" }.dropFirst().first.flatMap { UInt16($0) } ?? 0
     }
 }

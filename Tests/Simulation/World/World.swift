@@ -41,6 +41,15 @@ struct World: Sendable {
     var instances = Roster<MemberName, Instance>()
     /// Data directories by node and volume.
     var data: [VolumeKey: DataDirectory] = [:]
+    /// The data directories that were set aside, on any server.
+    var dataAside: [DataDirectory] = []
+    var lastDirectory = 0
+    /// Counts the changes of data that no container's state reflects.
+    var dataRevision = 0
+    /// The roles of each database system, by its identifier.
+    var catalogs: [String: ObservedCatalog] = [:]
+    /// How far the WAL archive of each lineage reaches.
+    var archived: [String: ArchiveEnd] = [:]
     /// The member's id that an etcd volume was made for.
     var etcdData: [VolumeKey: UInt64] = [:]
     var oracle = Oracle()
@@ -145,6 +154,7 @@ struct World: Sendable {
         if !waiting.isEmpty { passClientTime() }
         serveWriters()
         keepHistory()
+        if !store.lineages.isEmpty { archiveWAL() }
         bringBack()
         // Not a copy of itself in the world that it looks at.
         var watching = oracle

@@ -1,0 +1,188 @@
+@testable import Core
+
+/// An operator runs a command that stops the cluster or replaces its data. The command is killed and disturbed, and
+/// then repeated until it succeeds. The cluster has a random subset of the optional features.
+struct OperationStory: Sendable {
+    enum Kind: CaseIterable, Sendable {
+        case rebuild, stopAndStart, destroy, update
+        case splitBrain, lostLeader, lostEtcd
+        case restore, restoreAndUndo, restoreOntoEmptyServers
+
+        var needsBackups: Bool {
+            [.restore, .restoreAndUndo, .restoreOntoEmptyServers].contains(self)
+        }
+    }
+
+    let number: UInt64
+    var kind: Kind
+    var features: Features
+    /// The rules that runs obey; others than the tool's own show whether the oracle notices.
+    var judge: @Sendable (Topology) -> Judge = { Judge($0) }
+
+    init(seed number: UInt64) {
+        self.number = number
+        var seed = Seed(number ^ 0x6f70_6572)
+        kind = seed.pick(Kind.allCases)
+        features = Features(rawValue: seed.number(0...Features.all.rawValue))
+        if kind.needsBackups { features.insert(.backups) }
+    }
+
+    /// The same story with runs that ignore `ColdStart`'s guard that the members are down.
+    var withoutColdStartGuard: OperationStory {
+        var story = self
+        story.judge = { topology in
+            var judge = Judge(topology)
+            judge.check = { [check = judge.check] rule, observed in
+                if case .containerDown = rule { .holds } else { check(rule, observed) }
+            }
+            return judge
+        }
+        return story
+    }
+
+    var told: String { "\(kind) with \(features)" }
+
+    struct Ending: Sendable {
+        var problems: [String]
+        var trace: [String] = []
+    }
+
+    func play(isTold: Bool = false) -> Ending {
+        let start: Start
+        do { start = try features.settled() } catch {
+            return Ending(problems: ["\(told): \(error)"])
+        }
+        let time = VirtualTime(startingAt: start.world.now)
+        var world = start.world
+        world.seed = Seed(number)
+        if isTold { world.story = [] }
+        let simulated = Simulated(
+            world, time: time, latency: .milliseconds(300), answers: start.answers)
+        let complaint =
+            time.run { () async -> [String] in
+                var person = Operator(world: simulated, desired: start.world.base, judge: judge)
+                do throws(Operator.Failure) {
+                    await time.sleep(for: .seconds(60))
+                    try await perform(&person, in: simulated)
+                    return []
+                } catch {
+                    return [error.text, simulated.look { $0.description }] + person.log.suffix(8)
+                }
+            } ?? ["everything waits for something that will not come"]
+        return Ending(
+            problems: complaint.isEmpty ? [] : ["\(told): \(complaint[0])"] + complaint.dropFirst(),
+            trace: simulated.look { $0.story ?? [] })
+    }
+
+    private func perform(_ person: inout Operator, in world: Simulated) async throws(Operator
+        .Failure)
+    {
+        switch kind {
+        case .update: try await update(&person)
+        case .rebuild: try await rebuild(&person, in: world)
+        case .stopAndStart:
+            world.look { $0.protectAllData() }
+            try await person.run { $0.goal = .stopped }
+            try await person.run { $0.procedure = StartProcedure() }
+        case .destroy:
+            try await person.run(startsByHand: false) {
+                $0.goal = .destroyed(Removal(deletesData: true))
+            }
+            return try person.expect("nothing is left on the servers") { world in
+                world.servers.values.allSatisfy { $0.allContainers.isEmpty && $0.volumes.isEmpty }
+            }
+        case .splitBrain, .lostLeader, .lostEtcd: try await recover(&person, in: world)
+        case .restore, .restoreAndUndo, .restoreOntoEmptyServers:
+            try await restore(&person, in: world)
+        }
+        try await person.converge()
+    }
+
+    private func update(_ person: inout Operator) async throws(Operator.Failure) {
+        person.desired.postgres.image = ImageReference("spilo-17:2")
+        try await person.run(startsByHand: false) { $0.secrets = Shape.secrets }
+    }
+
+    private func rebuild(_ person: inout Operator, in world: Simulated) async throws(Operator
+        .Failure)
+    {
+        guard let member = world.look({ $0.instances.names(where: \.isFollowing).last }) else {
+            return
+        }
+        let (since, old) = world.look { ($0.startTime(of: member), $0.directory(of: member)?.id) }
+        try await person.run(hasWorldFaults: false) { $0.goal = .rebuilt(member, since: since) }
+        try person.expect("\(member) has a new copy") { $0.directory(of: member)?.id != old }
+    }
+
+    private func recover(_ person: inout Operator, in world: Simulated) async throws(Operator
+        .Failure)
+    {
+        let keep = world.look { world -> MemberName? in
+            world.protectAllData()
+            switch kind {
+            case .splitBrain: world.splitBrain()
+            case .lostLeader: world.loseLeaderAheadOfReplicas()
+            default: world.loseEtcdMajority()
+            }
+            return kind == .splitBrain
+                ? world.seed.pick(world.instances.names(where: \.isLeading)) : nil
+        }
+        await world.time.sleep(for: .seconds(60))
+        let isCopied = number % 2 == 0
+        try await person.run(hasWorldFaults: kind == .lostLeader) {
+            $0.procedure = RecoverProcedure(
+                keeping: keep, makesSafetyCopy: isCopied, isUnattended: false)
+        }
+        try person.expect("the chosen member is the only leader") { world in
+            let leaders = world.instances.names(where: \.isLeading)
+            return leaders.count == 1 && leaders[0] == keep ?? leaders[0]
+        }
+        // From here on, an apply may replace the data of a replica.
+        world.look { $0.oracle.protected = [] }
+    }
+
+    private func restore(_ person: inout Operator, in world: Simulated) async throws(Operator
+        .Failure)
+    {
+        let original = world.look { $0.store.lineages[0].identity.lineage }
+        let earlier = RecoveryTarget.time(Moments.text(of: world.look { $0.clock - 20 }))
+        let target = kind == .restoreAndUndo || number % 2 == 0 ? earlier : .latest
+        if kind == .restoreOntoEmptyServers { world.look { $0.loseAllServers() } }
+        try await restore(to: target, .automatic, expecting: original, &person, in: world)
+        guard kind == .restoreAndUndo else { return }
+        try await person.converge()
+        try await restore(to: .latest, .previous, expecting: original, &person, in: world)
+    }
+
+    /// Where the command cannot tell which backups are meant, it tells the operator to name them with `--from`.
+    private func restore(
+        to target: RecoveryTarget, _ selection: RestoreProcedure.Selection,
+        expecting lineage: String,
+        _ person: inout Operator, in world: Simulated
+    ) async throws(Operator.Failure) {
+        let before = world.look { world in
+            world.protectAllData()
+            world.oracle.choice = nil
+            return world.lastDirectory
+        }
+        func procedure(_ selection: RestoreProcedure.Selection) -> RestoreProcedure {
+            RestoreProcedure(
+                RestoreProcedure.Request(to: target, from: selection, accepted: [.dataLoss]))
+        }
+        let (first, second) = (procedure(selection), procedure(.lineage(lineage)))
+        try await person.run(orElse: { $0.procedure = second }) { $0.procedure = first }
+        try person.expect("the leader has data that was restored from \(lineage)") { world in
+            guard let identity = world.dcs.leader.flatMap(world.directory(of:))?.identity else {
+                return false
+            }
+            let isFromThere =
+                target == .latest
+                ? identity.ancestors.contains(lineage) : identity.ancestors.last == lineage
+            return identity.history > before && isFromThere
+        }
+    }
+}
+
+extension World {
+    fileprivate mutating func protectAllData() { oracle.protect(data.values) }
+}

@@ -1,0 +1,51 @@
+@testable import Core
+import Foundation
+
+/// Answers to the questions of procedures and of optional features.
+extension World {
+    /// - Returns: `nil` if the script is none of these questions.
+    func answer(to script: String, on node: NodeName) -> CommandResult? {
+        func printing(_ text: String) -> CommandResult {
+            CommandResult(status: .exited(0), output: Array(text.utf8))
+        }
+        let member = oracle.members(in: self).sorted().first { name in
+            container(of: name).map { $0.node == node && script.holds($0.container.id) } ?? false
+        }
+        let words = (script.split(separator: "\n").last ?? "").split(separator: " ").suffix(3)
+            .map { String($0.filter { $0 != "'" }) }
+        if script.holds("nft --stateless") {
+            let isLoaded = servers[node]?.files[Firewall.path] != nil
+            return printing("nft\nsystemd\nno-copies\n" + (isLoaded ? "unit\ntable\nintact\n" : ""))
+        }
+        guard let member else { return nil }
+        if script.holds(Backups.program), words.last == "list" {
+            return printing(backupList(in: member).canonicalText)
+        }
+        if script.holds(Backups.program), words.count == 3, words[0] == "check" {
+            let (target, source) = (
+                RecoveryTarget(argument: words[1]), BackupSource(argument: words[2])
+            )
+            if let reason = whyNoBackup(for: target, in: source) {
+                return CommandResult(status: .exited(1), errors: Array(reason.utf8))
+            }
+            let place = lineage(for: target, in: source)?.identity.lineage
+            return printing(JSONValue.fields(["place": place.map { .string($0) }]).canonicalText)
+        }
+        if script.holds("\nset -- sh"), script.holds("pg_controldata") {
+            let start = script.firstMatch(of: #/set -- sh '\d+ (\S+) /#).flatMap {
+                Int64(logPlace: String($0.1))
+            }
+            return CommandResult(status: .exited(0), output: dataCopy(of: member, from: start))
+        }
+        // No simulated member has tablespaces.
+        if script.holds("\nset -- sh") { return printing("") }
+        if script.holds("backup-restored.json") { return printing("{}") }
+        if script.holds("lacksExtensionUsage") {
+            var catalog = catalogs[dcs.system] ?? ObservedCatalog()
+            catalog.databases[base.postgres.database] = ObservedCatalog.Database(owner: "postgres")
+            return CommandResult(
+                status: .exited(0), output: Array((try? JSONEncoder().encode(catalog)) ?? Data()))
+        }
+        return nil
+    }
+}

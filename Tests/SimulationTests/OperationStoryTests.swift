@@ -1,0 +1,47 @@
+@testable import Core
+import Testing
+
+@testable import simulate
+
+@Suite("Simulated commands that stop the cluster or replace its data")
+struct OperationStoryTests {
+    private func problems(of story: OperationStory) async throws -> [String] {
+        try await apart { story.play().problems }
+    }
+
+    @Test(
+        "succeed after kills and faults, with every feature enabled",
+        arguments: OperationStory.Kind.allCases)
+    func everyKind(_ kind: OperationStory.Kind) async throws {
+        var story = OperationStory(seed: 1)
+        (story.kind, story.features) = (kind, .all)
+        let problems = try await problems(of: story)
+        #expect(problems == [])
+    }
+
+    @Test("violate S16 if another member leads first, or earlier data disappears")
+    func invariants() async throws {
+        var world = try await apart { try Features([]).settled().world }
+        world.oracle.choose("postgres-2", with: DataIdentity())
+        world.oracle.leads("postgres-3", with: DataIdentity(), at: .zero)
+        world.oracle.protected = [99]
+        world.advance(to: world.now + .seconds(1))
+        let texts = world.oracle.violations.map { $0.drop { $0 != "S" } }
+        #expect(
+            texts == [
+                "S16: postgres-3 leads with other data than was chosen",
+                "S16: the earlier data directory 99 no longer exists",
+            ])
+    }
+
+    /// Somebody starts a member in the middle of the command.
+    @Test("violate S16 without the guard that all members are down")
+    func guardIsNeeded() async throws {
+        let story = OperationStory(seed: 29)
+        #expect(try await problems(of: story).isEmpty)
+        let problems = try await problems(of: story.withoutColdStartGuard)
+        #expect(
+            problems.first?.contains("could lead with other data than was chosen") == true,
+            "\(problems)")
+    }
+}
