@@ -64,6 +64,42 @@ extension LabTests {
             }
         }
 
+        @Test(
+            "the cluster is restored in place, the restore is undone, and all servers are replaced")
+        func procedures() throws {
+            let manifest = try DefaultCluster.running()
+            func expectRows(_ expected: String) throws {
+                try Lab.until("the table has the rows \(expected)") {
+                    try DefaultCluster.sql("select string_agg(id::text, ' ' order by id) from kept")
+                        .output == expected + "\n"
+                }
+            }
+            func restore(_ words: String...) throws {
+                let options = words + ["--accept", "data-loss", "--yes"]
+                let outcome = try Matriarch.start(["restore", try manifest.write()] + options)
+                    .wait()
+                try #require(outcome.status == 0, "\(outcome.text)")
+            }
+            try #require(try DefaultCluster.sql("create table kept as select 1 as id").status == 0)
+            let time = try DefaultCluster.sql("select now()").output.dropLast()
+            try #require(try DefaultCluster.sql("insert into kept values (2)").status == 0)
+
+            try restore("--to", String(time), "--in-place")
+            try expectRows("1")
+            try restore("--undo")
+            try expectRows("1 2")
+
+            try DefaultCluster.command("stop", "--yes")
+            try DefaultCluster.command("start", "--yes")
+            try expectRows("1 2")
+
+            try Lab.lab("reset", "node-1", "node-2", "node-3")
+            try restore("--to", "latest", "--in-place")
+            try DefaultCluster.apply(manifest)
+            try expectRows("1 2")
+            try DefaultCluster.waitUntilHealthy()
+        }
+
         @Test("a dead server is replaced by a new one")
         func deadServer() throws {
             let manifest = try DefaultCluster.running()
