@@ -1,4 +1,5 @@
 @testable import Core
+import Synchronization
 
 /// The person in an `OperationStory`, who repeats a command until it succeeds.
 struct Operator: Sendable {
