@@ -70,7 +70,9 @@ class Backup:
         found, size = [], 0
         for folder, folders, files in os.walk(self.folder):
             found.append(folder)
-            found += [os.path.join(folder, name) for name in folders if name in LEFT_OUT]
+            # The real one keeps these as empty directories, and skips a link such as a pg_wal on another disk.
+            found += [os.path.join(folder, name) for name in folders
+                      if name in LEFT_OUT and not os.path.islink(os.path.join(folder, name))]
             folders[:] = sorted(set(folders) - LEFT_OUT)
             if os.path.basename(folder) == "pg_tblspc" and files + folders:
                 raise Failure("this look-alike of WAL-G knows no tablespaces")
