@@ -18,7 +18,13 @@ struct DataComparison: Sendable {
         let questions = look.memberContainers.mapValues {
             DataCopy.question(in: $0.container, on: $0.node)
         }
-        return Inquiry(questions) { $0[keyPath: place].copies = $1 }
+        // A server that is reachable again when the goal is planned may have rows that no other member has (S4).
+        let unseen = look.topology.members.reduce(into: [MemberName: Reading<DataCopy?>]()) {
+            $0[$1.name] = look.observed.server($1.node).reason.map { .unreachable($0) }
+        }
+        return Inquiry(questions) { state, answers in
+            state[keyPath: place].copies = answers.merging(unseen) { answer, _ in answer }
+        }
     }
 
     /// The remaining rounds: reads the WAL of each member from the point where it diverges from the kept member.
