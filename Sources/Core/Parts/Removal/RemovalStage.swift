@@ -113,7 +113,9 @@ struct RemovalStage: Stage {
     /// Clients go first, so that no more writes arrive. The leader outlives its replicas, so that none is promoted.
     /// - Returns: the last steps.
     private func removeContainers(_ removal: Removal) -> [StepID] {
-        let leaders = situation.health.leaders.map(\.service)
+        // A leader whose Patroni does not respond still holds the leader key.
+        let listed = situation.observed.views.values.flatMap { $0.value?.leaders ?? [] }
+        let leaders = (situation.health.leaders + listed).map(\.service)
         let containers = situation.present.compactMap { address, container in
             role(of: container, at: address).map {
                 (address: address, container: container, role: $0)
