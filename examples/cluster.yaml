@@ -113,6 +113,9 @@ etcd:
 postgres:
   # Changing the image starts a rolling update: the replicas first, then one switchover, then the old leader.
   image: ghcr.io/zalando/spilo-17:4.0-p3
+  # Optional. The major version of PostgreSQL. Raising it plans a major upgrade (docs/upgrades.md).
+  # Default: the version of the existing data, or the image's newest version for a new cluster.
+  version: 17
   database: orders                          # created if it does not exist
   replicas: 2                               # not counting the leader; change this number to scale
 

@@ -13,14 +13,17 @@ enum DefaultCluster {
 
     /// Returns the manifest of the running cluster. The first call of a suite creates the cluster on
     /// empty servers.
-    static func running() throws -> Manifest {
+    /// - Parameter prepare: runs once the servers are empty, and returns the manifest to create the cluster from.
+    static func running(prepare: (Manifest) throws -> Manifest = { $0 }) throws -> Manifest {
         if let manifest = applied.withLock({ $0 }) { return manifest }
         try Lab.lab("up", "three")
         try Lab.lab("reset", "three")
-        let manifest = try Manifest("lab-default")
+        let manifest = try prepare(try Manifest("lab-default"))
+        let before = try Lab.ssh("node-1", "ls /opt")
         let plan = try Matriarch.plan(manifest)
         #expect(plan.status == 2, "\(plan.text)")
-        #expect(try Lab.ssh("node-1", "docker ps -aq; ls /opt") == "", "a plan changed a server")
+        #expect(
+            try Lab.ssh("node-1", "docker ps -aq; ls /opt") == before, "a plan changed a server")
         try apply(manifest)
         try Matriarch.run("ca", try manifest.write()).output
             .write(toFile: authority, atomically: true, encoding: .utf8)

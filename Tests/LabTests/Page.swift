@@ -7,7 +7,7 @@ final class Page {
     /// What shows a plan and asks first.
     private static let acting: Set = [
         "apply", "switchover", "restart", "rebuild", "maintain", "pause", "resume", "stop", "start",
-        "recover", "restore",
+        "recover", "restore", "upgrade",
     ]
 
     /// Lines of code that belong together.

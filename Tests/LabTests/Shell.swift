@@ -29,6 +29,7 @@ final class Child {
         lockstep?.start()
     }
 
+    var id: pid_t { process.id }
     var isRunning: Bool { process.isRunning }
     func interrupt() { Foundation.kill(process.id, SIGINT) }
     func terminate() { Foundation.kill(process.id, SIGTERM) }

@@ -27,7 +27,7 @@ extension World {
 
     /// - Parameters:
     ///   - name: a server, the service of a container (`haproxy@node-1` for one of several),
-    ///     `configuration`, `catalog` or `history`.
+    ///     `configuration`, `catalog`, `history`, `survey`, or `directories@MEMBER` with the lines that list them.
     ///   - change: fields of what it shows, by their names in `Observed`. A text is why it does not answer,
     ///     or one of these words: of a container its state, `removed`, or `lost` with its volume; of a server
     ///     `stopped` or `empty`.
@@ -39,6 +39,24 @@ extension World {
         } else if name == "catalog" {
             observed.catalog = try reading(
                 observed.catalog ?? .known(ObservedCatalog()), changedBy: change)
+        } else if name == "survey" {
+            let usual = UpgradeSurvey(
+                bytes: 1 << 28, hasChecksums: true, isArchiving: false, logicalSlots: [],
+                subscriptions: [],
+                md5Roles: [], tablespaces: [], preparedTransactions: 0, databases: [],
+                availableExtensions: [])
+            var upgrade = observed.upgrade ?? ObservedUpgrade()
+            upgrade.survey = try reading(upgrade.survey ?? .known(usual), changedBy: change)
+            observed.upgrade = upgrade
+        } else if words[0] == "directories" {
+            var upgrade = observed.upgrade ?? ObservedUpgrade()
+            upgrade.directories[MemberName(words[1])] = .known(
+                try VersionedData.list(
+                    in: Array(
+                        ((change.array ?? []).compactMap(\.string) + ["listed"]).joined(
+                            separator: "\n"
+                        ).utf8)))
+            observed.upgrade = upgrade
         } else if name == "history" {
             observed.history = try reading(observed.history ?? .known([]), changedBy: change)
         } else if let node = desired.node(NodeName(name))?.name {

@@ -125,6 +125,7 @@ struct Stage {
         case "continue", "fail":
             if words.first == "fail" { restore?.fail() }
             advanceRestore(look)
+        case "upgrade": goal = .success(.upgradeUndone)
         case "stop": goal = .success(.stopped)
         case "start": goal = .success(.working(nil))
         default: throw Scenario.Mistake(description: "no scenario knows the command \(words)")

@@ -43,6 +43,17 @@ extension Scenario {
         .task(SetUpServer(node: "hil-1", need: ServerSetup().needs[0], setup: ServerSetup())),
         .task(BeginMaintenance(node: "hil-1")), .task(ForgetLeaders()),
         .task(SetDataAside(member: "postgres-1")),
+        .task(
+            CheckUpgradeImage(
+                image: ImageReference("spilo-18:1"), node: "hil-1", from: 17, to: 18,
+                extensions: ["citext"])),
+        .task(UpgradeLeader(step: .prepare, version: 18)),
+        .task(UpgradeLeader(step: .cutover, version: 18)),
+        .task(UpgradeLeader(step: .analyze, version: 18)),
+        .task(UpgradeLeader(step: .extensions, version: 18)),
+        .task(RecloneReplica(member: "postgres-2")), .task(SelectPrograms(member: "postgres-2")),
+        .task(RecordUpgrade(record: UpgradeRecord(from: 17, to: 18), node: "hil-1")),
+        .task(BringBackData(member: "postgres-2", version: 17)),
         .task(OwnTimeline(member: "postgres-1", data: chosen, verb: .begin)),
         .task(OwnTimeline(member: "postgres-1", data: chosen, verb: .check)),
         .task(RenewSlot(member: "postgres-2")),
@@ -98,7 +109,7 @@ extension Scenario {
     static let everyCondition: [Condition] = [
         .commandSucceeded, .imagePresent("hil-1", image), .containerHealthy(haproxy),
         .containerStopped(haproxy), .leadsFirst("postgres-1"),
-        .someoneLeads,
+        .someoneLeads, .leaderRuns(version: 18),
         .containerAbsent(haproxy, id: "c"), .etcdMemberHealthy("etcd-1", isLearner: true),
         .etcdMemberAbsent("etcd-1"), .leads("postgres-1"), .streaming("postgres-1", maxLag: lag),
         .memberHealthy("postgres-1", maxLag: lag), .noPendingRestart("postgres-1", maxLag: lag),

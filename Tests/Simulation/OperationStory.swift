@@ -7,6 +7,9 @@ struct OperationStory: Sendable {
         case rebuild, stopAndStart, destroy, update
         case splitBrain, lostLeader, lostEtcd
         case restore, restoreAndUndo, restoreOntoEmptyServers
+        case upgrade, upgradeAndUndo
+
+        static let upgrades: [Kind] = [.upgrade, .upgradeAndUndo]
 
         var needsBackups: Bool {
             [.restore, .restoreAndUndo, .restoreOntoEmptyServers].contains(self)
@@ -19,10 +22,13 @@ struct OperationStory: Sendable {
     /// The rules that runs obey; others than the tool's own show whether the oracle notices.
     var judge: @Sendable (Topology) -> Judge = { Judge($0) }
 
-    init(seed number: UInt64) {
+    /// - Parameter withUpgrades: every sixth seed is an upgrade, instead of the kind that it would otherwise have.
+    init(seed number: UInt64, withUpgrades: Bool = true) {
         self.number = number
         var seed = Seed(number ^ 0x6f70_6572)
-        kind = seed.pick(Kind.allCases)
+        kind = seed.pick(
+            withUpgrades && number % 6 == 0
+                ? Kind.upgrades : Kind.allCases.filter { !Kind.upgrades.contains($0) })
         features = Features(rawValue: seed.number(0...Features.all.rawValue))
         if kind.needsBackups { features.insert(.backups) }
     }
@@ -79,6 +85,7 @@ struct OperationStory: Sendable {
     {
         switch kind {
         case .update: try await update(&person)
+        case .upgrade, .upgradeAndUndo: try await upgrade(&person, in: world)
         case .rebuild: try await rebuild(&person, in: world)
         case .stopAndStart:
             world.look { $0.protectAllData() }
@@ -101,6 +108,27 @@ struct OperationStory: Sendable {
     private func update(_ person: inout Operator) async throws(Operator.Failure) {
         person.desired.postgres.image = ImageReference("spilo-17:2")
         try await person.run(startsByHand: false) { $0.secrets = Shape.secrets }
+    }
+
+    private func upgrade(_ person: inout Operator, in world: Simulated) async throws(Operator
+        .Failure)
+    {
+        func expect(_ version: Int) throws(Operator.Failure) {
+            try person.expect("the leader runs PostgreSQL \(version)") {
+                $0.dcs.leader.flatMap($0.directory(of:))?.identity.majorVersion == version
+            }
+        }
+        person.desired.postgres.image = ImageReference("spilo-18:1")
+        person.desired.postgres.version = 18
+        try await person.run(startsByHand: false) { $0.secrets = Shape.secrets }
+        try await person.converge()
+        try expect(18)
+        guard kind == .upgradeAndUndo else { return }
+        world.look { $0.protectAllData() }
+        try await person.run { $0.goal = .upgradeUndone }
+        person.desired.postgres.version = 17
+        try await person.converge()
+        try expect(17)
     }
 
     private func rebuild(_ person: inout Operator, in world: Simulated) async throws(Operator

@@ -46,7 +46,9 @@ struct Operator: Sendable {
                 end.failure?.contains($0) == true
             }
             if hasActed, isUnclear { isRefused = true }
-            hasActed = hasActed || end.failure == "killed" || !end.steps.isEmpty
+            hasActed =
+                hasActed || end.failure == "killed" || !end.steps.isEmpty
+                || end.failure?.contains("Refusal.stopped") == true
             if end.blockers.contains(where: { $0.code == .patroniPaused }) {
                 var resume = self.process()
                 resume.goal = .paused(false)

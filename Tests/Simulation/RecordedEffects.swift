@@ -114,9 +114,16 @@ struct RecordedEffects: EffectSource {
         case .task(let any) where any.task is BeginMaintenance:
             let file = Self.file(command.script.input)
             return .write([WrittenFile(path: Maintenance.note.path, file: file)], composed: nil)
+        case .task(let any) where any.task is UpgradeLeader:
+            guard let task = any.task as? UpgradeLeader, task.step == .cutover else {
+                return .nothing
+            }
+            return .data(.upgrade(to: task.version, on: node))
         case .task(let any):
             if let operation = Self.dataOperation(any.task) { return .data(operation) }
-            if any.task is GiveCertificates || any.task is LoadFirewall || any.task is GiveRoles {
+            if any.task is GiveCertificates || any.task is LoadFirewall || any.task is GiveRoles
+                || any.task is RecordUpgrade
+            {
                 return nil
             }
             // Without a mark it changes nothing that runs.
@@ -132,11 +139,12 @@ struct RecordedEffects: EffectSource {
         case let task as OwnTimeline: .ownTimeline(task)
         case let task as ForgetLeaders: .forgetLeaders(system: task.system)
         case let task as FoundEtcd: .foundEtcd(task.member)
+        case let task as BringBackData: .bringBack(task)
         default: nil
         }
     }
 
-    /// The effects of TLS, the firewall and roles.
+    /// The effects of TLS, the firewall, roles and upgrades.
     private func featureOperation(of action: Action, _ command: Command, _ observed: Observed)
         -> Operation?
     {
@@ -145,6 +153,10 @@ struct RecordedEffects: EffectSource {
         case let task as GiveCertificates:
             let files = try? task.files(Facts(blueprint: blueprint, observed: observed))
             return files.map { writing($0, on: task.node) }
+        case let task as RecordUpgrade:
+            return writing([UpgradeRecord.note.file(task.record)], on: task.node)
+        case let task as RecloneReplica:
+            return observed.leaderVersion.map { .data(.reclone(task.member, unlessOf: $0)) }
         case let task as LoadFirewall:
             guard let rules = task.rules else { return .removeFiles([Firewall.path]) }
             // Rules count once they are confirmed over a new connection.

@@ -203,10 +203,10 @@ struct Story: Sendable {
                 continue
             }
             if container.state != "running" { complaints.append("\(address) \(container.state)") }
-            if container.isOurs,
-                container.spec.image != spec.image
-                    || world.environment(of: container, on: address.node) != spec.texts
-            {
+            // The version of existing data takes precedence, so this variable alone recreates nothing.
+            var (found, declared) = (world.environment(of: container, on: address.node), spec.texts)
+            (found["PGVERSION"], declared["PGVERSION"]) = (nil, nil)
+            if container.isOurs, container.spec.image != spec.image || found != declared {
                 complaints.append("\(address) is not as declared")
             }
         }

@@ -34,6 +34,16 @@ struct OperationStoryTests {
             ])
     }
 
+    /// 987, 2753 and 5222 restore onto empty servers after the bootstrap or the restore has failed. In 3738, `destroy` removed a
+    /// leader whose Patroni did not respond together with its replicas. In 5155, `recover` did not set aside the data of
+    /// a member whose server was unreachable only during the comparison.
+    @Test(
+        "succeed with the seeds that once failed",
+        arguments: [987, 2753, 3738, 5155, 5222] as [UInt64])
+    func formerFailures(_ seed: UInt64) async throws {
+        #expect(try await problems(of: OperationStory(seed: seed, withUpgrades: false)) == [])
+    }
+
     /// Somebody starts a member in the middle of the command.
     @Test("violate S16 without the guard that all members are down")
     func guardIsNeeded() async throws {

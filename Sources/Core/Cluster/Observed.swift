@@ -24,6 +24,8 @@ package struct Observed: Equatable, Sendable, Codable {
     package var activity: [MemberName: Reading<PostgresActivity>]?
     /// Asked for plans of a manifest that declares roles or databases, or once did.
     package var catalog: Reading<ObservedCatalog>?
+    /// Asked while a major upgrade is declared, unfinished or being undone.
+    package var upgrade: ObservedUpgrade?
     /// What each server notes of applies: who holds its lock, then the newest lines of its history; in no saved
     /// observation.
     package var applies: [NodeName: String]?
@@ -40,6 +42,7 @@ package struct Observed: Equatable, Sendable, Codable {
 
     private enum CodingKeys: String, CodingKey {
         case nodes, members, views, history, configuration, etcd, components, replaying, catalog
+        case upgrade
         // The first release would read `activity` as it knew it, and refuse the file.
         case activity = "postgres"
     }

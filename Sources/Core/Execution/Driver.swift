@@ -138,6 +138,7 @@ extension Observed {
             case .setup: setup = fresh.setup
             case .remnants: remnants = fresh.remnants
             case .digest: digests = fresh.digests
+            case .upgrade: upgrade = fresh.upgrade
             case .catalog: catalog = fresh.catalog
             case .component(let address):
                 var nodes = components[address.service] ?? [:]

@@ -95,6 +95,9 @@ package struct Observer: ReadingSource {
         }
         questions.apply(to: &result)
         if parts.contains(.catalog) { result.catalog = await askCatalog(result) }
+        for case .upgrade(let isRequired) in parts {
+            result.upgrade = await askAboutUpgrade(result, isRequired: isRequired)
+        }
         // Dumps begin while a Patroni is waited for that does not answer.
         let outdated = parts.filter {
             guard case .vitalsOf(let name) = $0 else { return false }

@@ -26,6 +26,8 @@ package enum Goal: Hashable, Sendable {
     case recovered(MemberName, as: ChosenData? = nil, keepingAside: Set<MemberName>)
     /// The cluster has the data of a moment.
     case restored(Restore)
+    /// The cluster runs the major version, and has the data, from before its last upgrade.
+    case upgradeUndone
     /// Every server has what a cluster needs there.
     case prepared(ServerSetup)
     /// No certificate is due. Renewed ones keep their CA, names and lifetime, whatever the manifest says of these.
@@ -51,7 +53,8 @@ package enum Goal: Hashable, Sendable {
     /// What has to be asked for it, besides what every look brings.
     var needs: Set<ReadingNeed> {
         switch self {
-        case .manifest: [.catalog]
+        case .manifest: [.catalog, .upgrade(isRequired: false)]
+        case .upgradeUndone: [.upgrade(isRequired: true)]
         case .prepared(let setup): [.setup(setup)]
         case .destroyed: [.remnants]
         default: []
@@ -61,7 +64,7 @@ package enum Goal: Hashable, Sendable {
     /// What whoever asks for it accepts by that.
     package var accepts: Set<Hazard> {
         switch self {
-        case .stopped, .recovered, .restored, .destroyed: [.outage]
+        case .stopped, .recovered, .restored, .upgradeUndone, .destroyed: [.outage]
         case .manifest, .leader, .successor, .restarted, .rebuilt, .paused, .inMaintenance,
             .working,
             .etcdFounded, .prepared, .certificatesRenewed:

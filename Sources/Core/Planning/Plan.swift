@@ -170,6 +170,8 @@ package enum Hazard: String, Hashable, Sendable, CaseIterable, Comparable {
     case authority
     /// Hosts or clients that are refused today can connect afterwards.
     case openPorts = "open-ports"
+    /// The data is converted to another major version of PostgreSQL.
+    case majorUpgrade = "major-upgrade"
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
@@ -245,6 +247,8 @@ package enum Condition: Hashable, Sendable {
     case leadsFirst(MemberName)
     /// Some member leads: etcd is back, and Patroni has elected one.
     case someoneLeads
+    /// The same, and the leader runs this major version of PostgreSQL.
+    case leaderRuns(version: Int)
     /// The member streams on the leader's timeline within `maxLag`.
     case streaming(MemberName, maxLag: ByteCount)
     /// The member answers as leader or streams: whatever it was before a restart.

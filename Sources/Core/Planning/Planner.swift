@@ -101,8 +101,11 @@ package enum Planner {
         // etcd, without which no member may be touched.
         EtcdStage(draft).plan()
         // The members of Postgres.
-        InPlaceStage(draft).plan()
-        MemberStage(draft).plan()
+        UpgradeStage(draft).checkImage()
+        if !UpgradeStage(draft).repairMismatchedReplicas() {
+            InPlaceStage(draft).plan()
+            MemberStage(draft).plan()
+        }
         Copies(draft).refuse()
         StopStartStage(draft).letGoOfLog()
         // What leads to them and uses them.
@@ -112,6 +115,7 @@ package enum Planner {
         PruneStage(draft).plan()
         CatalogStage(draft).takeAway()
         planParts(at: .last)
+        UpgradeStage(draft).plan()
         // Problems that no step repairs, and what is worth knowing of the steps.
         AdviceStage(draft).add()
         MajorVersion.tell(draft)

@@ -163,19 +163,19 @@ extension ProblemCode {
             change the major version.
             """,
         remedy: """
-            No action is needed. To move to another major version, see docs/changes.md.
+            No action is needed. To move to another major version, see docs/upgrades.md.
             """)
 
     static let majorVersionMismatch = Self(
         "major-version-mismatch", "The image or PGVERSION does not match the data",
         cause: """
             The data belongs to a major version that the declared image does not include, or \
-            `PGVERSION` names a different version. Neither a new image nor `PGVERSION` upgrades \
+            `PGVERSION` or `postgres.version` names a version that the cluster cannot run. Neither a new image nor `PGVERSION` upgrades \
             the data.
             """,
         remedy: """
             Use an image that includes the running version. Remove `PGVERSION` from the manifest, \
-            or set it to that version. For major upgrades, see docs/changes.md.
+            or set it to that version. For major upgrades, see docs/upgrades.md.
             """)
 
     static let planAgain = Self(

@@ -28,6 +28,12 @@ extension Goal {
         case .prepared: return "the servers of \(name) are ready; next: matriarch apply"
         case .certificatesRenewed: return "no certificate of \(name) is waiting to be renewed"
         case .destroyed(let removal): return removal.outcome(in: look)
+        case .upgradeUndone:
+            let version = look.observed.leaderVersion.map(String.init) ?? "the old version"
+            return
+                "\(name) runs PostgreSQL \(version). Set postgres.version to \(version), or the next"
+                + " apply upgrades again. Data that was replaced is kept in data.aside-… until you run"
+                + " matriarch restore --forget --accept data-loss"
         case .etcdFounded:
             return "etcd has a quorum; to add its missing members: matriarch apply"
         case .restored(let restore):

@@ -102,6 +102,9 @@ package struct PlanReport: Sendable {
         let isHeld = json.items("steps").contains { $0["holds"] != nil }
         let held =
             isHeld ? " Clients of the pooler wait, and their transactions are not interrupted." : ""
+        if outline.hazards.contains(.majorUpgrade) {
+            return "Writes pause while the leader is upgraded; the notes say for how long." + held
+        }
         if outline.switchovers > 0 {
             return "A switchover pauses writes for a second or two." + held
                 + (hasOrigin ? " To postpone it: --no-write-pause." : "")

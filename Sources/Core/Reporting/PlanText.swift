@@ -173,6 +173,7 @@ extension Hazard {
         case .passwords: "logins with the old password are refused"
         case .endSessions: "sessions with a long-running transaction are terminated"
         case .authority: "connections that rely on the previous CA fail"
+        case .majorUpgrade: "a later rollback to the old version loses all writes since the upgrade"
         case .openPorts: "hosts or clients that are refused today can connect"
         }
     }

@@ -47,6 +47,10 @@ extension Rules {
         case .someoneLeads:
             return health.leader.map(leads)
                 ?? .wait(health.unsettled ?? "no member reports being the leader")
+        case .leaderRuns(let version):
+            let progress = progress(of: .someoneLeads)
+            return progress != .holds || observed.leaderVersion == version
+                ? progress : .wait("the leader does not run PostgreSQL \(version)")
         case .streaming(let member, let maxLag):
             return health[member].state == .leads
                 ? .wait("\(member) is the leader") : healthy(member, maxLag: maxLag)
@@ -86,7 +90,8 @@ extension Rules {
             .containerAbsent(let address, _):
             [.node(address.node)]
         case .etcdMemberHealthy, .etcdMemberAbsent: [.etcd]
-        case .leads, .leadsFirst, .someoneLeads, .streaming, .memberHealthy, .noPendingRestart,
+        case .leads, .leadsFirst, .someoneLeads, .leaderRuns, .streaming, .memberHealthy,
+            .noPendingRestart,
             .restarted,
             .memberForgotten:
             [.patroni]

@@ -68,6 +68,8 @@ package enum ReadingNeed: Hashable, Sendable {
     case extensions
     /// With `patroni`: the leader's roles and databases, where a plan has to know them.
     case catalog
+    /// With `patroni`: what a major upgrade depends on, if one is declared or unfinished, or if `isRequired`.
+    case upgrade(isRequired: Bool)
     /// What each server lacks of that.
     case setup(ServerSetup)
     /// What each server holds of the cluster besides its compose containers.

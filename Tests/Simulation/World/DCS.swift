@@ -157,3 +157,15 @@ struct Instance: Sendable {
         patroniReturns == nil && ((isFollowing && !isHeld && lag == 0) || isLeading)
     }
 }
+
+extension DCS {
+    /// The cluster exists from now on, with Spilo's default configuration.
+    mutating func initialize() {
+        isInitialized = true
+        configuration = .object([
+            "ttl": .int(30), "loop_wait": .int(10), "retry_timeout": .int(10),
+            "maximum_lag_on_failover": .int(33_554_432),
+            "postgresql": .object(["use_pg_rewind": .bool(true)]),
+        ])
+    }
+}

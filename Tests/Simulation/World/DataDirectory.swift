@@ -28,6 +28,13 @@ struct DataDirectory: Sendable {
     var needsRewind = false
     /// A restore has produced it, and no member has started with it yet.
     var isUnused = false
+    /// Where it is kept, once it was set aside.
+    var aside: Aside?
+
+    struct Aside: Sendable {
+        var key: VolumeKey
+        var place: Log.Place?
+    }
 }
 
 /// The operations that replace a member's data or the cluster's state in etcd.
@@ -37,6 +44,9 @@ enum DataOperation: Sendable {
     case ownTimeline(OwnTimeline)
     case forgetLeaders(system: String?)
     case foundEtcd(EtcdName)
+    case upgrade(to: Int, on: NodeName)
+    case reclone(MemberName, unlessOf: Int)
+    case bringBack(BringBackData)
 
     var told: String {
         switch self {
@@ -45,6 +55,9 @@ enum DataOperation: Sendable {
         case .ownTimeline(let task): "\(task.verb) the timeline of \(task.member)"
         case .forgetLeaders: "clear the leader state"
         case .foundEtcd(let name): "make \(name) the only etcd member"
+        case .upgrade(let version, _): "upgrade the leader to \(version)"
+        case .reclone(let member, _): "clone \(member) again"
+        case .bringBack(let task): "bring back the old data of \(task.member)"
         }
     }
 }
@@ -80,6 +93,9 @@ extension World {
         case .setAside(let task): return setAside(task)
         case .restore(let task): return restore(task)
         case .ownTimeline(let task): return ownTimeline(task)
+        case .upgrade(let version, let node): return upgrade(to: version, on: node)
+        case .reclone(let member, let version): return reclone(member, unlessOf: version)
+        case .bringBack(let task): return bringBack(task)
         case .forgetLeaders(let system):
             guard hasQuorum else { return "context deadline exceeded" }
             if dcs.leader != nil { vacate() }
@@ -89,6 +105,8 @@ extension World {
                     with: .object(["pause": .bool(false)]))
             }
             dcs.system = system ?? dcs.system
+            // The next leader publishes the configuration that its data directory holds.
+            if system != nil, !dcs.isInitialized { dcs.initialize() }
             return nil
         case .foundEtcd(let name):
             etcd.members.removeAll { $0.name != name.rawValue }
@@ -106,7 +124,7 @@ extension World {
             return nil
         }
         guard instances[task.member] == nil else { return "its data is used by another container" }
-        if !isLeftOver { dataAside.append(directory) }
+        if !isLeftOver { moveAside(key) }
         data[key] = nil
         log.place(nil, of: task.member)
         return nil

@@ -32,7 +32,7 @@ enum Operation: Sendable {
     /// Whether something that runs goes down by it.
     var takesDown: Bool {
         switch self {
-        case .up(_, recreating: true), .stop, .restart, .remove, .removeEtcd: true
+        case .up(_, recreating: true), .stop, .restart, .remove, .removeEtcd, .data(.upgrade): true
         default: false
         }
     }

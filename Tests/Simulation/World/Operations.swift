@@ -189,6 +189,7 @@ extension World {
                 content: mark, mode: 0o644)
             servers[node]?.files[written.path] = written.file
         case .stop(let address), .restart(let address): stop(address)
+        case .data(.upgrade(let version, _)): interruptUpgrade(to: version, on: node)
         case .removeDirectory: servers[node]?.files[Project.composePath] = nil
         case .remove(let address, let id, _), .destroy(let address, let id):
             if servers[node]?.containers[address.service]?.id == id { stop(address) }

@@ -47,8 +47,8 @@ extension Oracle {
         switch operation {
         case .setAside(let task) where task.restore == nil: return
         case .ownTimeline(let task) where task.verb == .check: return
-        case .foundEtcd: return
-        case .setAside, .restore, .ownTimeline, .forgetLeaders: break
+        case .foundEtcd, .upgrade, .reclone: return
+        case .setAside, .restore, .ownTimeline, .forgetLeaders, .bringBack: break
         }
         for member in world.instances.keys {
             guard let since = world.container(of: member)?.container.startedAt,
@@ -87,7 +87,7 @@ extension Oracle {
     /// Whether the acting plan stops the whole cluster, which S1, S2 and S5 allow for these goals.
     func stopsCluster(in world: World) -> Bool {
         switch goal(in: world) {
-        case .stopped, .recovered, .restored, .destroyed: true
+        case .stopped, .recovered, .restored, .upgradeUndone, .destroyed: true
         default: false
         }
     }

@@ -73,12 +73,7 @@ extension World {
             let identity = newSystem()
             data[key] = newDirectory(identity)
             dcs.system = identity.system
-            dcs.isInitialized = true
-            dcs.configuration = .object([
-                "ttl": .int(30), "loop_wait": .int(10), "retry_timeout": .int(10),
-                "maximum_lag_on_failover": .int(33_554_432),
-                "postgresql": .object(["use_pg_rewind": .bool(true)]),
-            ])
+            dcs.initialize()
             take(lead: member, &instance)
         case .cloning(let until) where now >= until:
             if let leader = dcs.leader {

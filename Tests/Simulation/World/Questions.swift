@@ -18,6 +18,12 @@ extension World {
             return printing("nft\nsystemd\nno-copies\n" + (isLoaded ? "unit\ntable\nintact\n" : ""))
         }
         guard let member else { return nil }
+        if script.holds("echo listed"), words.last == "list" {
+            return printing(directoryList(of: member))
+        }
+        if script.holds("upgrade_common") {
+            return CommandResult(status: .exited(0), output: upgradeSurvey)
+        }
         if script.holds(Backups.program), words.last == "list" {
             return printing(backupList(in: member).canonicalText)
         }

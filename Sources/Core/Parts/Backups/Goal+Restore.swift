@@ -9,6 +9,8 @@ extension Goal {
         package var size: ByteCount?
         /// `nil`: the backups are the cluster's own.
         var origin: CloneOrigin?
+        /// The system identifier of the backup. Without a leader, `source` may not name it.
+        var system: String?
 
         /// - Parameter isRepeated: restore again even if the current data came from the same restore.
         package init(

@@ -31,8 +31,9 @@ extension RestoreProcedure.Request {
     }
 
     /// - Parameter isNewCluster: the cluster was just created, so the backups of its empty database do not count.
+    /// - Parameter wasUpgraded: the other systems in object storage are the cluster's earlier major versions.
     func source(
-        among all: [BackupState.Place], isNewCluster: Bool
+        among all: [BackupState.Place], isNewCluster: Bool, wasUpgraded: Bool = false
     ) throws(ProcedureRefusal) -> BackupSource {
         let current = all.first(where: \.isCurrent)
         let lineages = all.filter { !$0.copies.isEmpty }
@@ -42,6 +43,7 @@ extension RestoreProcedure.Request {
         case .automatic: break
         }
         guard isNewCluster || target == .latest else { return .current }
+        if wasUpgraded, !isNewCluster, let current { return .system(current.system) }
         let systems = Set(lineages.map(\.system)).filter { !isNewCluster || $0 != current?.system }
         guard let system = systems.first else {
             throw ProcedureRefusal(

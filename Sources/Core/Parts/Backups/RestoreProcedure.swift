@@ -160,7 +160,9 @@ package struct RestoreProcedure: Procedure {
             source = known
         } else if let backups = findings.backups {
             let lineages = BackupState(try value(of: backups, look)).places
-            source = try request.source(among: lineages, isNewCluster: isCreatedHere)
+            source = try request.source(
+                among: lineages, isNewCluster: isCreatedHere,
+                wasUpgraded: look.observed.upgradeRecord != nil)
         } else {
             let question = try ProcedureRefusal.catching { try Backups.list(in: look) }
             return .ask(Inquiry(question) { $0.findings.backups = $1 })
@@ -206,9 +208,10 @@ package struct RestoreProcedure: Procedure {
             source = .system(system)
         }
         phase = .report
-        let restore = Goal.Restore(
+        var restore = Goal.Restore(
             to: request.target, from: source, of: backup.size, origin: request.origin,
             isRepeated: request.accepted.contains(.repeated), in: look)
+        restore.system = backup.system
         return .reach(
             ProcedureGoal(
                 goal: .restored(restore), isConfirmed: isCreatedHere, isLast: request.isDryRun))

@@ -71,7 +71,8 @@ struct RestoreStage: Stage {
                 "forget-database:\(node)", ForgetDatabase(node: node),
                 because: [.topology("the next apply prepares the new data")], limit: nil)
         }
-        order.lead(first, of: restore.source.system, because: "it has the restored data")
+        order.lead(
+            first, of: restore.source.system ?? restore.system, because: "it has the restored data")
         follow(members.filter { $0 != first }, order, hasBackup: false)
     }
 

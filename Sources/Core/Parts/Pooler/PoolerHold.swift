@@ -5,6 +5,7 @@ extension Pooler {
     ) -> [Hold] {
         switch action {
         case .patroni(.switchover): break
+        case .task where action.isUpgradeCutover: break
         // Of a replica it costs less.
         case .patroni(.restart), .patroni(.restartNow):
             guard disruption >= .writePause else { return [] }
@@ -12,12 +13,16 @@ extension Pooler {
         }
         // Whoever asks for a restart may want to mend a leader that hangs.
         let waits = if case .patroni(.restartNow) = action { false } else { whenBusy == .wait }
+        // An upgrade can wait for a quiet moment, and would otherwise fail transactions for many seconds.
+        let isRequired = action.isUpgradeCutover && whenBusy != .end
         return nodes.map { node in
-            let pause = PoolerPause(
+            var pause = PoolerPause(
                 port: writePort, project: topology.desired.project,
                 leader: server(from: node, topology))
+            // Over many seconds, frequent logins would take CPU time from pg_upgrade.
+            if action.isUpgradeCutover { pause.interval = 0.4 }
             var hold = pause.hold(on: node)
-            hold.attempts = waits ? nil : Self.attempts
+            hold.attempts = waits || isRequired ? nil : Self.attempts
             if whenBusy == .end { hold.lastResort = pause.holdByForce(on: node).command }
             return hold
         }
@@ -41,6 +46,8 @@ struct PoolerPause {
     var mark = "\(PoolerText.scratch)/pause"
     /// In seconds. Shorter than clients wait for a login (`client_login_timeout`).
     var longest = 45
+    /// Seconds between two questions for the leader.
+    var interval = 0.1
 
     /// In fifths of a second, for one look at its end.
     var look = 25
@@ -117,7 +124,7 @@ struct PoolerPause {
           \(console("RELOAD"))
           while isMine && [ ! -e \(over) ] && [ $(($(clock) - begun)) -lt \(100 * longest) ]; do
             { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && isMine && [ ! -e \(over) ] && goOn; } &
-            sleep 0.1
+            sleep \(interval)
           done
           if [ ! -e \(over) ] && { isMine || [ ! -e \(mark) ]; }; then goOn; fi
         """

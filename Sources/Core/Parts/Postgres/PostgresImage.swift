@@ -16,6 +16,10 @@ package struct PostgresImage: Hashable, Sendable {
         var serverLogs: String
         /// Contains `VERSION/bin` for each major version.
         var programs: String
+        /// Contains `VERSION/extension` for each major version.
+        var sharedFiles: String
+        /// Patroni's configuration file, which the image writes at a container's first start.
+        var patroniConfiguration: String
         /// The runit service that supervises Patroni.
         var patroniService: String
     }

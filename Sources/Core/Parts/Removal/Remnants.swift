@@ -48,7 +48,8 @@ package struct Remnants: Equatable, Sendable {
             Maintenance.note.path, TriedChanges.note.path, LoadMark.note.path,
             GivenPasswords.note.path, DatabaseText.noteOfStatements.path,
             PreparedDatabase.note.path,
-            LocalSettings.note.path, ObservedCatalog.note.path,
+            LocalSettings.note.path, ObservedCatalog.note.path, UpgradeRecord.note.path,
+            Rehearsal.note.path,
         ] + HistoryCommands.File.allCases.map(\.rawValue) + [
             "state/.history.lock", "state/.history.new", "firewall/next.nft",
             "firewall/on-trial.nft",

@@ -15,6 +15,10 @@ struct GoalStage: Stage {
         case .prepared(let setup): return SetupStage(draft).plan(setup)
         case .certificatesRenewed(_, let only): return RenewalStage(draft).plan(only: only)
         case .destroyed(let removal): return RemovalStage(draft).plan(removal)
+        case .upgradeUndone:
+            IdentityStage(draft).refuseOtherCluster()
+            guard draft.blockers.isEmpty else { return }
+            return UndoUpgradeStage(draft).plan()
         case .restored(let restore):
             IdentityStage(draft).refuseOtherCluster()
             guard draft.blockers.isEmpty else { return }
@@ -54,7 +58,7 @@ struct GoalStage: Stage {
             rebuild(member, leader, since)
         case .inMaintenance(let node): StopStartStage(draft).stop(on: node, leader: leader)
         case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored, .prepared,
-            .certificatesRenewed, .destroyed:
+            .certificatesRenewed, .destroyed, .upgradeUndone:
             return
         }
     }

@@ -26,7 +26,10 @@ package struct SavedObservation: Equatable, Sendable {
         self.cluster = cluster
         self.observed = observed.quotingLogs(by: observed.redactor())
             .withDigests(under: key, isForOthers: isForOthers)
-        if isForOthers { (self.observed.activity, self.observed.catalog) = (nil, nil) }
+        if isForOthers {
+            (self.observed.activity, self.observed.catalog) = (nil, nil)
+            self.observed.upgrade?.survey = nil
+        }
     }
 
     /// - Throws: what is wrong with the file, for people.

@@ -125,6 +125,7 @@ extension Condition {
         case .leads(let name): .term("leads", member: name)
         case .leadsFirst(let name): .term("leads_first", member: name)
         case .someoneLeads: .term("someone_leads")
+        case .leaderRuns(let version): .term("leader_runs", ["version": .int(Int64(version))])
         case .streaming(let name, let lag): .term("streaming", member: name, lag: lag)
         case .memberHealthy(let name, let lag): .term("member_healthy", member: name, lag: lag)
         case .noPendingRestart(let name, let lag):

@@ -35,7 +35,7 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-18:4.1-p2" } }
 seen: { postgres-1 postgres-2 postgres-3 postgres-4: { serverVersion: 170004 } }
 only: [blocked, stays at]
 plan: |
-  note: [major-version-unchanged] PostgreSQL stays at version 17: a new image does not upgrade the data to another major version
+  note: [major-version-unchanged] PostgreSQL stays at version 17: a new image does not upgrade the data to another major version. To upgrade, set postgres.version
 ---
 # It has run another version than its name's all along.
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }

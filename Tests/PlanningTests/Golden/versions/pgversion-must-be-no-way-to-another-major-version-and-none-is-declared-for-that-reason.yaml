@@ -2,9 +2,9 @@ manifest: { postgres: { environment: { PGVERSION: "17" } } }
 seen: { postgres-1 postgres-2 postgres-3: { serverVersion: 160004 } }
 only: [blocked]
 plan: |
-  blocked: [major-version-mismatch] postgres-1: this member runs PostgreSQL 16; expected PGVERSION 16, not 17. To do: Remove PGVERSION from the manifest, or set it to 16. Changing PGVERSION does not upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-2: this member runs PostgreSQL 16; expected PGVERSION 16, not 17. To do: Remove PGVERSION from the manifest, or set it to 16. Changing PGVERSION does not upgrade the data to another major version.
-  blocked: [major-version-mismatch] postgres-3: this member runs PostgreSQL 16; expected PGVERSION 16, not 17. To do: Remove PGVERSION from the manifest, or set it to 16. Changing PGVERSION does not upgrade the data to another major version.
+  blocked: [major-version-mismatch] postgres-1: this member runs PostgreSQL 16; expected PGVERSION 16, not 17. To do: Remove PGVERSION from the manifest, or set it to 16. To upgrade to another major version, set postgres.version instead.
+  blocked: [major-version-mismatch] postgres-2: this member runs PostgreSQL 16; expected PGVERSION 16, not 17. To do: Remove PGVERSION from the manifest, or set it to 16. To upgrade to another major version, set postgres.version instead.
+  blocked: [major-version-mismatch] postgres-3: this member runs PostgreSQL 16; expected PGVERSION 16, not 17. To do: Remove PGVERSION from the manifest, or set it to 16. To upgrade to another major version, set postgres.version instead.
 ---
 # A cluster on 16 whose containers say 17, as the image's name did.
 manifest: { postgres: { environment: { PGVERSION: null } } }

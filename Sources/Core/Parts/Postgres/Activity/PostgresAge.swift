@@ -8,6 +8,8 @@ struct PostgresAge: Equatable, Sendable {
     private let now: Int64
     /// The last fixes come in a November.
     private let lastYear: Int
+    /// How many scheduled quarterly releases have appeared since the running version.
+    let releasesBehind: Int
 
     init?(_ observed: Observed) {
         let members = observed.members.compactMap { name, reading in
@@ -20,6 +22,7 @@ struct PostgresAge: Equatable, Sendable {
         version = "\(oldest.number / 10_000).\(oldest.number % 10_000)"
         lastYear = 2012 + oldest.number / 10_000
         self.now = now
+        releasesBehind = ReleaseCalendar.releases(after: oldest.number, at: now)
         let containers = observed.nodes.values.compactMap {
             $0.value?.container(oldest.name.service)
         }
@@ -32,18 +35,19 @@ struct PostgresAge: Equatable, Sendable {
         Moments.seconds(of: "\(lastYear)-11-15T00:00:00Z").map { now >= $0 } ?? false
     }
 
-    /// The words, and what to do about an old image that still gets fixes.
+    /// The words, and what to do about a version that lacks fixes.
     var advice: String {
-        let isOld = made.map { now - $0 > 120 * 86_400 } ?? false
-        return words + (isOld && !isOver ? "; newer images include more recent fixes" : "")
+        words + (releasesBehind > 0 && !isOver ? "; for a current image, see docs/upgrades.md" : "")
     }
 
-    /// `17.6, in an image made 15 months ago`
+    /// `17.6, 5 quarterly releases behind, in an image built 15 months ago`
     var words: String {
         if isOver { return "\(version), which reached end of life in November \(lastYear)" }
-        guard let made else { return version }
+        let behind =
+            releasesBehind > 0 ? ", \(plural(releasesBehind, "quarterly release")) behind" : ""
+        guard let made else { return version + behind }
         let days = (now - made) / 86_400
         let age = days < 60 ? plural(days, "day") : plural(days / 30, "month")
-        return "\(version), in an image built \(age) ago"
+        return "\(version)\(behind), in an image built \(age) ago"
     }
 }

@@ -2,7 +2,7 @@ extension Builder {
     func postgres(_ view: View) -> Postgres {
         let standard = Postgres.standard
         return Postgres(
-            image: view.image, database: view["database"].text ?? "",
+            image: view.image, version: view["version"].int, database: view["database"].text ?? "",
             replicas: view["replicas"].int ?? 0,
             nodes: view["nodes"].isPresent
                 ? view["nodes"].items.compactMap(\.text).map(NodeName.init) : nil,

@@ -20,7 +20,9 @@ enum MajorVersion {
     /// `spilo-17` reads as an upgrade of the data, which no image makes.
     static func tell(_ draft: Draft) {
         let situation = draft.situation
-        guard let running = situation.topology.majorVersion else { return }
+        guard let running = situation.topology.majorVersion,
+            situation.desired.postgres.version == nil
+        else { return }
         let isMisleading = situation.topology.members.contains { member in
             func version(of image: ImageReference?) -> Int? {
                 image.flatMap { situation.postgresImage($0, on: member.node).newestVersion }
@@ -34,38 +36,65 @@ enum MajorVersion {
         draft.advise(
             code: .majorVersionUnchanged,
             "PostgreSQL stays at version \(running): a new image does not upgrade the data"
-                + " to another major version")
+                + " to another major version. To upgrade, set postgres.version")
     }
 
     static func refuse(_ draft: Draft) {
         let situation = draft.situation
+        let declared = situation.desired.postgres.version
+        if let declared, let running = situation.observed.leaderVersion, declared < running {
+            return draft.block(
+                code: .majorVersionMismatch, situation.desired.name,
+                seen: "the cluster runs PostgreSQL \(running)",
+                expected: "postgres.version \(running) or later, not \(declared)",
+                remedy:
+                    "Set postgres.version to \(running). PostgreSQL cannot be downgraded. To return"
+                    + " to the data from before an upgrade, run matriarch upgrade --undo.")
+        }
         for member in situation.topology.members {
-            guard let spec = situation.blueprint.spec(member.address),
-                let version = situation.health[member.name].answer?.majorVersion
-                    ?? situation.topology.majorVersion
-            else { continue }
-            let name = member.name.rawValue
-            let seen = "this member runs PostgreSQL \(version)"
-            if let held = situation.postgresImage(spec.image, on: member.node).majorVersions,
-                !held.contains(version)
-            {
+            guard let spec = situation.blueprint.spec(member.address) else { continue }
+            let running =
+                situation.health[member.name].answer?.majorVersion
+                ?? situation.topology.majorVersion
+            let held = situation.postgresImage(spec.image, on: member.node).majorVersions
+            func block(seen: String, expected: String, remedy: String) {
                 draft.block(
-                    code: .majorVersionMismatch, name, seen: seen,
+                    code: .majorVersionMismatch, member.name, seen: seen, expected: expected,
+                    remedy: remedy)
+            }
+            let runs = running.map { "this member runs PostgreSQL \($0)" }
+            let declares = declared.map { "the manifest declares PostgreSQL \($0)" }
+            for (version, seen) in [
+                (running, runs), (declared == running ? nil : declared, declares),
+            ] {
+                guard let version, let seen, let held, !held.contains(version) else { continue }
+                block(
+                    seen: seen,
                     expected: "an image that includes that version, but \(spec.image) only includes"
                         + " \(held.lowerBound) to \(held.upperBound)",
-                    remedy:
-                        "Use an image from spilo-\(version) to spilo-\(version + 4). A new image"
-                        + " cannot upgrade the data to another major version.")
+                    remedy: imageRemedy(from: running ?? version, to: declared ?? version))
             }
-            if case .known(let text)? = spec.environment[Spilo.variables.version],
+            if let version = declared ?? running, let seen = declares ?? runs,
+                case .known(let text)? = spec.environment[Spilo.variables.version],
                 text.reveal() != "\(version)"
             {
-                draft.block(
-                    code: .majorVersionMismatch, name, seen: seen,
-                    expected: "PGVERSION \(version), not \(text)",
-                    remedy: "Remove PGVERSION from the manifest, or set it to \(version). Changing"
-                        + " PGVERSION does not upgrade the data to another major version.")
+                block(
+                    seen: seen, expected: "PGVERSION \(version), not \(text)",
+                    remedy:
+                        "Remove PGVERSION from the manifest, or set it to \(version). To upgrade to"
+                        + " another major version, set postgres.version instead.")
             }
         }
+    }
+
+    /// A Spilo image includes the four versions before its own.
+    private static func imageRemedy(from old: Int, to new: Int) -> String {
+        if new <= old {
+            return "Use an image from spilo-\(old) to spilo-\(old + 4). A new image"
+                + " cannot upgrade the data to another major version."
+        }
+        return new > old + 4
+            ? "No image includes both versions. Upgrade to PostgreSQL \(old + 4) first."
+            : "Use an image that includes both \(old) and \(new), such as spilo-\(new)."
     }
 }

@@ -66,6 +66,18 @@ struct CatalogStage: Stage {
         return last
     }
 
+    /// The objects that an extension update creates get the default privileges, which are meant for the user's tables.
+    func restorePrivileges(after: [StepID]) -> [StepID] {
+        declared.sharedDatabases.sorted().reduce(after) { last, name in
+            add(
+                "restore-privileges:\(name)", GiveDatabase(name: name, isNew: false),
+                [
+                    .topology(
+                        "updated extensions must not get the declared read and write privileges")
+                ], after: last)
+        }
+    }
+
     private func giveRoles(_ seen: ObservedCatalog, after: [StepID]) -> [StepID] {
         let marks = marks
         let changes = declared.roles.compactMap { change($0.key, $0.value, seen, marks) }

@@ -68,6 +68,7 @@ struct ColdStart {
                         + " has no credentials for this etcd."
                     : "Repair etcd first. Matriarch does not manage an external etcd.")
         }
+        after = selectPrograms(of: first)
         run(
             "forget-leaders", ForgetLeaders(system: system),
             because: [.topology("\(name) becomes the leader")], limit: nil)
@@ -82,10 +83,24 @@ struct ColdStart {
         let steps = members.map { member in
             draft.add(
                 "start:\(member.name)", .member(.start, member), because: [.topology(cause)],
-                after: after,
+                after: selectPrograms(of: member),
                 done: .memberHealthy(member.name, maxLag: draft.situation.maxLag))
         }
         if !steps.isEmpty { after = steps }
+    }
+
+    /// In a cluster that declares a version or was upgraded, the new data may have another major version.
+    /// - Returns: what the member's start comes after.
+    private func selectPrograms(of member: PlacedMember) -> [StepID] {
+        let situation = draft.situation
+        guard situation.desired.postgres.version != nil || situation.observed.upgradeRecord != nil
+        else { return after }
+        return [
+            draft.add(
+                "select-version:\(member.name)", .task(SelectPrograms(member: member.name)),
+                because: [.topology("the data may have another major version than before")],
+                after: after, guards: [.containerDown(member.address)], done: .commandSucceeded)
+        ]
     }
 
     /// The first one leads before the others start: they drop what it lacks.

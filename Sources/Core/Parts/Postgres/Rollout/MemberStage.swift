@@ -243,7 +243,7 @@ extension Situation {
     /// A member that had a container once begins with it.
     var hasDataOfMembers: Bool { topology.members.contains { hasData($0) } }
 
-    fileprivate func hasData(_ member: PlacedMember) -> Bool {
+    func hasData(_ member: PlacedMember) -> Bool {
         guard let volume = blueprint.dataVolume(of: member.name) else { return true }
         return node(member.node)?.volumes.contains(volume) ?? false
     }

@@ -9,7 +9,9 @@ for old in "$data" "$@"; do
     ! log=$(readlink "$old/pg_wal") || break
 done
 # Logs with a directory of their own are beside the one in use. They go first: cut short, this can be run again.
-[ -z "$log" ] || for old in "${log%.aside-*}".aside-*; do
+# After a major upgrade, the one in use has a suffix that earlier ones lack.
+name=${log##*/}
+[ -z "$log" ] || for old in "${log%/*}/${name%%.*}"*.aside-*; do
     [ ! -d "$old" ] || [ "$(readlink -f "$old")" = "$used" ] || set -- "$old" "$@"
 done
 [ $# -gt 0 ] || exit 0

@@ -1,6 +1,8 @@
 /// The `postgres` block: what all members share, how many they are, and those that are pinned.
 package struct Postgres: Hashable, Sendable {
     package var image: ImageReference
+    /// The declared major version; `nil` keeps the version of the data.
+    package var version: Int?
     package var database: String
     /// Besides the leader.
     package var replicas: Int

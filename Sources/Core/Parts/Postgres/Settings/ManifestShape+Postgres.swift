@@ -2,6 +2,10 @@ extension ManifestShape {
     static let postgres = ObjectShape(
         keys: [
             Key("image", .image, isRequired: true, "The Spilo image that all members run."),
+            Key(
+                "version", .integer(13...99),
+                "The major version of PostgreSQL. Raising it plans a major upgrade. Default: the"
+                    + " version of the existing data, or the image's newest for a new cluster."),
             Key("database", .text(.databaseName), isRequired: true, "The application's database."),
             Key(
                 "replicas", .integer(0...63), isRequired: true,

@@ -97,7 +97,10 @@ extension ContainerBuilder {
             PlainConnections.variable: DeclaredText("true"),
         ]
         // Others may have no such variable.
-        if let newest = Spilo.image(image).newestVersion {
+        if let version = desired.postgres.version {
+            // Existing data takes precedence in Spilo, so members get this value before an upgrade.
+            environment[Spilo.variables.version] = DeclaredText(String(version))
+        } else if let newest = Spilo.image(image).newestVersion {
             let version =
                 topology.majorVersion ?? Spilo.image(desired.postgres.image).newestVersion ?? newest
             environment[Spilo.variables.version] = DeclaredText(String(version))

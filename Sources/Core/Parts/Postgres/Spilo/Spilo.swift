@@ -7,6 +7,7 @@ enum Spilo {
         // Below the directory whose owner Spilo corrects at each start.
         walVolume: "/home/postgres/pgdata/pgroot/wal",
         serverLogs: "/home/postgres/pgdata/pgroot/pg_log", programs: "/usr/lib/postgresql",
+        sharedFiles: "/usr/share/postgresql", patroniConfiguration: "/run/postgres.yml",
         patroniService: "/etc/service/patroni")
 
     /// Spilo leaves these IDs to the package manager, so `CheckImageUser` compares them with each new image.
@@ -65,6 +66,10 @@ enum Spilo {
         fi
 
         """
+
+    /// Shell code for the same containers, which selects the locales as the entrypoint would.
+    static let selectingLocales =
+        "[ \"${USE_OLD_LOCALES:-}\" != true ] || ln -snf /usr/lib/locale/locale-archive.18 /run/locale-archive"
 }
 
 extension ImageReference {

@@ -1,0 +1,230 @@
+/// Fails unless an image can run both versions, and has every installed extension for the new one.
+struct CheckUpgradeImage: Action.Task, PreflightCheck {
+    var image: ImageReference
+    var node: NodeName
+    var from: Int
+    var to: Int
+    var extensions: [String]
+    private var summary: String {
+        "check that \(image) has PostgreSQL \(from), \(to) and the extensions"
+    }
+
+    var json: JSONValue {
+        .term(
+            "upgrade", verb: "check_image", node: node,
+            [
+                "image": .string(image.text), "from": .int(Int64(from)), "to": .int(Int64(to)),
+                "extensions": .strings(extensions),
+            ])
+    }
+
+    func traits(in topology: Topology) -> Traits { Traits(words: Words(preparing: node, summary)) }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let program = """
+            \(Spilo.unpacking)
+            for version in \(from) \(to); do
+                [ -x \(Spilo.paths.programs)/$version/bin/postgres ] ||
+                    { echo "the image does not include PostgreSQL $version" >&2; exit 1; }
+            done
+            missing=
+            for name; do [ -e "\(Spilo.paths.sharedFiles)/\(to)/extension/$name.control" ] || missing="$missing $name"; done
+            [ -z "$missing" ] || {
+                echo "the image lacks these extensions for PostgreSQL \(to):$missing. Drop them, or add them to the image" >&2
+                exit 1
+            }
+            """
+        let names = try extensions.map(ShellWord.quote).joined(separator: " ")
+        let script =
+            "docker run --rm --network none --entrypoint sh \(try ShellWord.quote(image.text))"
+            + " -c \(ShellWord.quoted(program)) sh \(names)\n"
+        return [.command(summary, script, limit: Action.pullLimit, on: node)]
+    }
+}
+
+/// One step of an upgrade on the leader. The leader is determined when the step runs, because the rolling update
+/// before it switches over to whichever replica is the synchronous standby at that time.
+struct UpgradeLeader: Action.Task {
+    enum Step: String {
+        case prepare, cutover, analyze, extensions
+    }
+
+    /// How long the steps take depends on the size of the database.
+    static let limit = Duration.seconds(86_400)
+    var step: Step
+    var version: Int
+
+    private var summary: String {
+        switch step {
+        case .prepare: "run pg_upgrade --check for PostgreSQL \(version)"
+        case .cutover: "upgrade to PostgreSQL \(version)"
+        case .analyze: "collect planner statistics"
+        case .extensions: "update the extensions"
+        }
+    }
+
+    var json: JSONValue { .term("upgrade", verb: step.rawValue, ["to": .int(Int64(version))]) }
+
+    func traits(in topology: Topology) -> Traits {
+        var traits = Traits(
+            reads: topology.everywhere.union([.patroni]),
+            words: Words(step == .prepare ? nil : .change, "leader", summary))
+        if step == .cutover { traits.repetition = .never }
+        return traits
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let place = try facts.seen(try facts.leader())
+        let script =
+            switch step {
+            case .cutover: try UpgradeProgram.cutover.script("\(version)", in: place.container.id)
+            case .prepare:
+                try UpgradeProgram.steps.script("prepare \(version)", in: place.container.id)
+            case .analyze, .extensions:
+                try UpgradeProgram.steps.script(step.rawValue, in: place.container.id)
+            }
+        return [.command(summary, script, limit: Self.limit, on: place.node)]
+    }
+}
+
+extension Action {
+    var isUpgradeCutover: Bool { (task as? UpgradeLeader)?.step == .cutover }
+}
+
+/// Sets a replica's data aside if its major version differs from the leader's, so that Patroni clones the leader.
+/// Both versions are read right before acting. The leader itself is left alone.
+struct RecloneReplica: Action.Task {
+    var member: MemberName
+
+    var json: JSONValue { .term("upgrade", verb: "reclone", member: member) }
+
+    func traits(in topology: Topology) -> Traits {
+        var traits = Traits(
+            .change, member.service, on: topology.member(member)?.node,
+            "set its data aside and clone the leader")
+        traits.reads.insert(.patroni)
+        return traits
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        guard try facts.leader() != member else { return [] }
+        guard let version = facts.observed.leaderVersion else {
+            throw MissingFact("the leader has not reported its version")
+        }
+        let place = try facts.seen(member)
+        let script = """
+            exec docker exec \(try ShellWord.quote(place.container.id)) \
+            sh -c \(ShellWord.quoted(Spilo.script(PackageResources.replace_data_sh))) sh \(version) \
+            \(Spilo.paths.patroniService) \(Spilo.paths.patroniConfiguration) \
+            \(ShellWord.quoted(SetDataAside.program))
+
+            """
+        return [
+            .command(
+                "set the data of \(member) aside", script, limit: SetDataAside.limit, on: place.node
+            )
+        ]
+    }
+}
+
+/// Writes the record of an upgrade on one server.
+struct RecordUpgrade: Action.Task {
+    var record: UpgradeRecord
+    var node: NodeName
+
+    var json: JSONValue {
+        .term(
+            "upgrade", verb: "record", node: node,
+            [
+                "from": .int(Int64(record.from)), "to": .int(Int64(record.to)),
+                "finished": .bool(record.isFinished),
+            ])
+    }
+
+    func traits(in topology: Topology) -> Traits {
+        let event = record.isFinished ? "is complete" : "has begun"
+        return Traits(
+            reads: [.node(node)], words: Words(preparing: node, "record that the upgrade \(event)"))
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        var record = record
+        let server = facts.observed.nodes[node]?.value
+        record.begunAt =
+            record.isFinished ? UpgradeRecord.note.content(on: server)?.begunAt : server?.clock
+        return [
+            .command(
+                try .writeFiles([UpgradeRecord.note.file(record)], in: facts.project), on: node)
+        ]
+    }
+}
+
+/// Moves a stopped member's data from before an upgrade back into place, and sets its current data aside.
+struct BringBackData: Action.Task {
+    var member: MemberName
+    var version: Int
+
+    var json: JSONValue {
+        .term("upgrade", verb: "bring_back", member: member, ["to": .int(Int64(version))])
+    }
+
+    func traits(in topology: Topology) -> Traits {
+        Traits(
+            .change, member.service, on: topology.member(member)?.node,
+            "bring back its data of PostgreSQL \(version)")
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let place = try facts.seen(member)
+        let script = SetDataAside.inVolumes(
+            of: try ShellWord.quote(place.container.id), Spilo.unpacking + VersionedData.program,
+            "bring-back \(version) \(ShellWord.quoted(SetDataAside.program))",
+            options: "--network none")
+        return [
+            .command(
+                "bring back the data of \(member)", script, limit: SetDataAside.limit,
+                on: place.node)
+        ]
+    }
+}
+
+/// Makes a stopped member use the programs of the leader's major version, or of its own data while there is no leader.
+/// Spilo chooses them only at a container's first start, and the data may have changed its version since.
+struct SelectPrograms: Action.Task {
+    var member: MemberName
+
+    var json: JSONValue { .term("upgrade", verb: "select_programs", member: member) }
+
+    func traits(in topology: Topology) -> Traits {
+        var traits = Traits(
+            nil, member.service, on: topology.member(member)?.node,
+            "select the PostgreSQL version of \(member)")
+        traits.reads.insert(.patroni)
+        return traits
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let place = try facts.seen(member)
+        let own = SetDataAside.inVolumes(
+            of: "\"$id\"", Spilo.unpacking + "cat \"${PGDATA:-\(Spilo.paths.data)}/PG_VERSION\"",
+            "",
+            options: "--network none")
+        let file = Spilo.paths.patroniConfiguration
+        // Every version has two digits, so the file keeps the size that the tar stream states. Docker locks the
+        // container during a copy, so the two copies must not overlap.
+        let script = """
+            id=\(try ShellWord.quote(place.container.id))
+            version=\(facts.observed.leaderVersion.map(String.init) ?? "$(\(own))")
+            case $version in [1-9][0-9]) ;; *) echo "the data has no valid version" >&2; exit 1 ;; esac
+            archive=$(docker cp "$id:\(file)" - |
+              sed -E "s#(bin_dir: *[^ ]+/)[0-9][0-9](/bin)#\\\\1$version\\\\2#" | base64)
+            [ -n "$archive" ]
+            printf '%s\\n' "$archive" | base64 -d | docker cp - "$id:\(file.parentFolder)"
+
+            """
+        return [
+            .command(
+                "select the version of \(member)", script, limit: .seconds(120), on: place.node)
+        ]
+    }
+}
