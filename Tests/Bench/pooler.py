@@ -190,6 +190,10 @@ def throughput(rounds):
 def prepare():
     lab.converge(lab.MANIFEST)
     forget()
+    fill()
+
+
+def fill():
     lab.sql(f"create role {ROLE} login password '{PASSWORD}'", f"\\connect {DATABASE}",
             f"create schema {ROLE} authorization {ROLE}")
     said(pgbench(lab.NODES["node-1"], lab.WRITE_PORT, "-i", "-q", "-s", str(SCALE)), "(done) in")
