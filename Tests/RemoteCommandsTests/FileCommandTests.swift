@@ -208,4 +208,19 @@ struct FileCommandTests {
             ["a.env"], in: Project(name: "crm", directory: scratch.path + "/gone"))
         #expect(try shell.run(nowhere.script) == Shell.Answer(status: 0, output: "", errors: ""))
     }
+
+    /// The record of an abandoned upgrade was never removed, so no apply converged afterwards.
+    @Test("a note is removed although it has no signature", arguments: Shell.all)
+    func removesNote(shell: Shell) throws {
+        let scratch = try Scratch()
+        let project = Project(name: "crm", directory: scratch.path)
+        let note = FileSpec(
+            path: "state/upgrade.json", content: ResolvedText("{\"from\":15,\"to\":17}\n"),
+            mode: 0o644)
+        let done = Shell.Answer(status: 0, output: "", errors: "")
+        #expect(try shell.run(Command.writeFiles([note], in: project).script) == done)
+        #expect(try scratch.text(note.path) == "{\"from\":15,\"to\":17}\n")
+        #expect(try shell.run(Command.removeFiles([note.path], in: project).script) == done)
+        #expect(try scratch.names().contains(note.path) == false)
+    }
 }

@@ -204,14 +204,18 @@ extension Command {
         """#
 
     /// Removes files of the project's directory that Matriarch wrote. One that is not there, or
-    /// that no longer begins as Matriarch's do, is passed over.
+    /// that no longer begins as Matriarch's do, is passed over. Notes have no such signature, and are
+    /// recognized by their path.
     package static func removeFiles(
         _ files: [String], in project: Project
     ) throws(UnquotableText) -> Command {
         let directory = try ShellWord.quote(project.directory)
         var text =
             "[ -d \(directory) ] || exit 0\n" + (try TrustedPath.entering(project)) + removing
-        for file in files { text += "remove \(try ShellWord.quote(file))\n" }
+        for file in files {
+            let kind = Remnants.unsigned.contains(file) ? " unsigned" : ""
+            text += "remove \(try ShellWord.quote(file))\(kind)\n"
+        }
         return Command(
             "remove \(files.joined(separator: ", "))", preluded: text, limit: .seconds(30))
     }
@@ -219,7 +223,8 @@ extension Command {
     private static let removing = """
         remove() {
           case $1 in */*) trusted "${1%/*}" ;; esac
-          if [ -f "$1" ] && head -c 200 -- "$1" | grep -q '\(FileSpec.signature)'; then
+          [ -f "$1" ] || return 0
+          if [ "${2-}" = unsigned ] || head -c 200 -- "$1" | grep -q '\(FileSpec.signature)'; then
             rm -f -- "$1"
           fi
         }
