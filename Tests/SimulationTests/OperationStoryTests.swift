@@ -36,10 +36,11 @@ struct OperationStoryTests {
 
     /// 987, 2753 and 5222 restore onto empty servers after the bootstrap or the restore has failed. In 3738, `destroy` removed a
     /// leader whose Patroni did not respond together with its replicas. In 5155, `recover` did not set aside the data of
-    /// a member whose server was unreachable only during the comparison.
+    /// a member whose server was unreachable only during the comparison. In 7060, a member started after `recover` with
+    /// a row that the kept member lacked. In 7412, a restore onto empty servers never succeeded.
     @Test(
         "succeed with the seeds that once failed",
-        arguments: [987, 2753, 3738, 5155, 5222] as [UInt64])
+        arguments: [987, 2753, 3738, 5155, 5222, 7060, 7412] as [UInt64])
     func formerFailures(_ seed: UInt64) async throws {
         #expect(try await problems(of: OperationStory(seed: seed, withUpgrades: false)) == [])
     }
