@@ -247,7 +247,7 @@ package enum Condition: Hashable, Sendable {
     case leadsFirst(MemberName)
     /// Some member leads: etcd is back, and Patroni has elected one.
     case someoneLeads
-    /// The same, and the leader runs this major version of PostgreSQL.
+    /// There is a leader, and it runs this major version of PostgreSQL.
     case leaderRuns(version: Int)
     /// The member streams on the leader's timeline within `maxLag`.
     case streaming(MemberName, maxLag: ByteCount)
