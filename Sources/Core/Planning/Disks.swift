@@ -6,6 +6,21 @@ extension Situation {
         return DiskRoom.all(on: self.node(node)).first { $0.path == path }
     }
 
+    /// The servers on which each of these members cannot get `bytesEach` more disk space, in order of their names.
+    /// A server whose free space is unknown is not listed.
+    func diskShortages(for members: [PlacedMember], bytesEach: Double) -> [DiskShortage] {
+        let nodes = Dictionary(grouping: members, by: \.node).sorted { $0.key < $1.key }
+        return nodes.compactMap { node, members in
+            let names = members.map(\.name)
+            // The size comes from a server, so the product may not fit into an integer.
+            let needed = ByteCount(Int64(min(max(bytesEach, 0) * Double(names.count), 1e18)))
+            guard let volume = blueprint.dataVolume(of: names[0]),
+                let disk = room(for: volume, of: names[0].service, on: node), disk.free < needed
+            else { return nil }
+            return DiskShortage(node: node, members: names, needed: needed, disk: disk)
+        }
+    }
+
     /// Nothing is left of what a volume held: its disk is mounted, and its folder there is empty or gone.
     func isEmptied(_ volume: String, of service: ServiceName, on node: NodeName) -> Bool {
         guard let folder = topology.kept[service]?.folders[volume],
@@ -14,6 +29,14 @@ extension Situation {
         return !disk.isOnRoot && disk.isClosed != true
             && !disk.filled.contains { folder == "\(folder.parentFolder)/\($0)" }
     }
+}
+
+/// A server that has too little disk space for more data of its members.
+struct DiskShortage {
+    var node: NodeName
+    var members: [MemberName]
+    var needed: ByteCount
+    var disk: DiskRoom
 }
 
 extension Topology {

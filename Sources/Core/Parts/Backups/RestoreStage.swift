@@ -167,19 +167,13 @@ struct RestoreStage: Stage {
         // A restore that was cut off may have left data that makes room.
         guard let backups = situation.observed.backups, let size = size ?? backups.newest?.size
         else { return }
-        for (node, members) in Dictionary(grouping: members, by: \.node).sorted(by: {
-            $0.key < $1.key
-        }) {
-            let needed = ByteCount(RestoredCopy.room(for: size).bytes * Int64(members.count))
-            guard let volume = situation.blueprint.dataVolume(of: members[0].name),
-                let room = situation.room(for: volume, of: members[0].name.service, on: node),
-                room.free < needed
-            else { continue }
+        let each = Double(RestoredCopy.room(for: size).bytes)
+        for shortage in situation.diskShortages(for: members, bytesEach: each) {
             draft.block(
-                code: .restoreDiskSpace, node,
-                seen: "only \(room.free.rounded) is free \(room.place)",
+                code: .restoreDiskSpace, shortage.node,
+                seen: "only \(shortage.disk.free.rounded) is free \(shortage.disk.place)",
                 expected:
-                    "\(needed.rounded) for the restored data, in addition to the current data",
+                    "\(shortage.needed.rounded) for the restored data, in addition to the current data",
                 remedy:
                     "Free up disk space, or restore a copy on another server by running matriarch"
                     + " restore without --in-place.")

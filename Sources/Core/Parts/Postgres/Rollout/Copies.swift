@@ -35,18 +35,13 @@ struct Copies: Stage {
             }
             return
         }
-        let nodes = Dictionary(grouping: members, by: \.node)
-        for (node, members) in nodes.sorted(by: { $0.key < $1.key }) {
-            let names = members.map(\.name)
-            let needed = ByteCount(size.bytes.multipliedReportingOverflow(by: Int64(names.count)).0)
-            guard let volume = situation.blueprint.dataVolume(of: names[0]),
-                let room = situation.room(for: volume, of: names[0].service, on: node),
-                room.free < needed
-            else { continue }
+        for shortage in situation.diskShortages(for: members, bytesEach: Double(size.bytes)) {
+            let (node, disk) = (shortage.node, shortage.disk)
             draft.block(
-                code: .noSpaceForReplica, names.map(\.rawValue).joined(separator: ", "),
-                seen: "\(node) has \(room.free.rounded) free \(room.place)",
-                expected: "\(needed.rounded) free, because \(leader) has \(size.rounded) of data",
+                code: .noSpaceForReplica, shortage.members.map(\.rawValue).joined(separator: ", "),
+                seen: "\(node) has \(disk.free.rounded) free \(disk.place)",
+                expected:
+                    "\(shortage.needed.rounded) free, because \(leader) has \(size.rounded) of data",
                 remedy:
                     "Free up disk space on \(node), or put the member on another server,"
                     + " then try again.")

@@ -107,20 +107,13 @@ struct UpgradePreflight {
         let largest = survey.databases.map(\.catalogBytes).max() ?? 0
         let catalogs = Double(largest) * Double(survey.databases.count) * 3
         let each = max(members.count > 1 ? Double(survey.bytes) : 0, catalogs) + Double(256 << 20)
-        for (node, members) in Dictionary(grouping: members, by: \.node).sorted(by: {
-            $0.key < $1.key
-        }) {
-            let needed = ByteCount(Int64(min(each * Double(members.count), 1e18)))
-            guard let volume = situation.blueprint.dataVolume(of: members[0].name),
-                let room = situation.room(for: volume, of: members[0].name.service, on: node),
-                room.free < needed
-            else { continue }
+        for shortage in situation.diskShortages(for: members, bytesEach: each) {
             draft.block(
-                code: .upgradeDiskSpace, node,
-                seen: "only \(room.free.rounded) is free \(room.place)",
+                code: .upgradeDiskSpace, shortage.node,
+                seen: "only \(shortage.disk.free.rounded) is free \(shortage.disk.place)",
                 expected:
-                    "\(needed.rounded) for the upgraded data, in addition to the current data",
-                remedy: "Free up disk space on \(node), then try again.")
+                    "\(shortage.needed.rounded) for the upgraded data, in addition to the current data",
+                remedy: "Free up disk space on \(shortage.node), then try again.")
         }
     }
 
