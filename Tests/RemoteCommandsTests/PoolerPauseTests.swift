@@ -47,7 +47,13 @@ struct PoolerPauseTests {
                   rm -f login
                   ;;
                 'SHOW STATE') [ -e paused ] && echo 'paused|yes' || echo 'paused|no' ;;
-                SELECT*) cat leader ;;
+                SELECT*)
+                  # Round robin between the new leader and a stopped one.
+                  if [ -e two-servers ]; then
+                    flock turn sh -c 'echo >> turn; [ $(($(wc -l < turn) % 2)) = 0 ]' || exit 2
+                  fi
+                  cat leader
+                  ;;
               esac
             done
             """)
@@ -141,6 +147,25 @@ struct PoolerPauseTests {
         #expect(seen.status == 0)
         // In hundredths of a second: two looks were in vain.
         #expect(try #require(Int(seen.output.dropLast())) >= 80)
+        held.end()
+    }
+
+    /// Clients were resumed while HAProxy still listed the old leader, and PgBouncer then refused their logins.
+    @Test("clients wait while HAProxy also routes to the old leader", arguments: Shell.different)
+    func twoServers(shell: Shell) throws {
+        var pause = pause
+        // Long enough that probes do not overlap on a busy machine.
+        pause.interval = 1
+        let held = try shell.start(pause.hold(on: "db-1").command.script, path: scratch.path)
+        #expect(held.firstOutput() == "held\n")
+        try scratch.write("", to: "two-servers")
+        try scratch.write("1798113850.1\n", to: "leader")
+        try until("two probes have reached the new leader") {
+            ((try? scratch.text("turn"))?.count ?? 0) >= 4
+        }
+        #expect(isPaused)
+        try FileManager.default.removeItem(atPath: "\(scratch.path)/two-servers")
+        try until("clients resume") { !isPaused }
         held.end()
     }
 

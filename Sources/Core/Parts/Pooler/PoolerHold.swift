@@ -115,15 +115,22 @@ struct PoolerPause {
         """
     }
 
-    /// Ends the pause. No question waits for the one before it: HAProxy keeps one for a second that it sent to a leader
-    /// who has just stopped. At first the processor is left to Patroni, which needs longer in any case.
+    /// Ends the pause once HAProxy routes to a new leader and to no other member.
+    ///
+    /// HAProxy can list the old leader as up for a moment after the new one. It cuts a login that it sent there, and
+    /// PgBouncer then refuses clients. Each probe therefore opens two connections at once: round robin sends one of
+    /// them to the old leader for as long as it is listed.
+    ///
+    /// A probe does not wait for the previous one, because HAProxy keeps a connection to a stopped leader for a
+    /// second. The first probe is delayed to leave the CPU to Patroni, which needs longer in any case.
     private var watch: String {
         """
         goOn() { \(console("RESUME")) && echo $(($(clock) - begun)) > \(over); }
+          hasMoved() { [ "$({ ask "$1" & ask "$1"; wait; } | grep -v -x -F "$since" | grep -c .)" = 2 ]; }
           sleep 0.5
           \(console("RELOAD"))
           while isMine && [ ! -e \(over) ] && [ $(($(clock) - begun)) -lt \(100 * longest) ]; do
-            { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && isMine && [ ! -e \(over) ] && goOn; } &
+            { hasMoved "$1" && isMine && [ ! -e \(over) ] && goOn; } &
             sleep \(interval)
           done
           if [ ! -e \(over) ] && { isMine || [ ! -e \(mark) ]; }; then goOn; fi
