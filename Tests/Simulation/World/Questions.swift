@@ -11,13 +11,15 @@ extension World {
         let member = oracle.members(in: self).sorted().first { name in
             container(of: name).map { $0.node == node && script.holds($0.container.id) } ?? false
         }
-        let words = (script.split(separator: "\n").last ?? "").split(separator: " ").suffix(3)
-            .map { String($0.filter { $0 != "'" }) }
         if script.holds("nft --stateless") {
             let isLoaded = servers[node]?.files[Firewall.path] != nil
             return printing("nft\nsystemd\nno-copies\n" + (isLoaded ? "unit\ntable\nintact\n" : ""))
         }
         guard let member else { return nil }
+        // Scripts are long, so they are split as bytes.
+        let lastLine = script.utf8.split(separator: UInt8(ascii: "\n")).last.map(Substring.init)
+        let words = (lastLine ?? "").split(separator: " ").suffix(3)
+            .map { String($0.filter { $0 != "'" }) }
         if script.holds("echo listed"), words.last == "list" {
             return printing(directoryList(of: member))
         }
