@@ -203,9 +203,8 @@ extension Command {
 
         """#
 
-    /// Removes files of the project's directory that Matriarch wrote. One that is not there, or
-    /// that no longer begins as Matriarch's do, is passed over. Notes have no such signature, and are
-    /// recognized by their path.
+    /// Removes files that Matriarch wrote to the project's directory. A file is Matriarch's if it begins with the
+    /// signature, or if `Remnants.unsigned` lists its path. Missing files and other people's files are skipped.
     package static func removeFiles(
         _ files: [String], in project: Project
     ) throws(UnquotableText) -> Command {
