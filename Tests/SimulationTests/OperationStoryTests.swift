@@ -45,6 +45,12 @@ struct OperationStoryTests {
         #expect(try await problems(of: OperationStory(seed: seed, withUpgrades: false)) == [])
     }
 
+    /// `upgrade --undo` asked the container that an interrupted recreation had left beside the member's own.
+    @Test("undo an upgrade while a member has two containers")
+    func twoContainers() async throws {
+        #expect(try await problems(of: OperationStory(seed: 426)) == [])
+    }
+
     /// Somebody starts a member in the middle of the command.
     @Test("violate S16 without the guard that all members are down")
     func guardIsNeeded() async throws {

@@ -14,7 +14,7 @@ package struct ObservedUpgrade: Equatable, Sendable, Codable {
 }
 
 /// A member's data directory, or one that was set aside.
-struct VersionedData: Equatable, Sendable, Codable {
+package struct VersionedData: Equatable, Sendable, Codable {
     var isCurrent: Bool
     var version: Int
     var system: String
@@ -32,7 +32,7 @@ struct VersionedData: Equatable, Sendable, Codable {
         }
     }
 
-    static func list(in output: [UInt8]) throws(AnswerProblem) -> [VersionedData] {
+    package static func list(in output: [UInt8]) throws(AnswerProblem) -> [VersionedData] {
         let lines = String(decoding: output.prefix(1 << 16), as: UTF8.self).split(separator: "\n")
         let found = lines.dropLast().compactMap { line -> VersionedData? in
             let words = line.split(separator: " ")
@@ -53,7 +53,7 @@ struct VersionedData: Equatable, Sendable, Codable {
 }
 
 /// The facts in the leader's catalog that block an upgrade, are lost by it, or determine how long it takes.
-struct UpgradeSurvey: Equatable, Sendable, Codable {
+package struct UpgradeSurvey: Equatable, Sendable, Codable {
     struct Database: Equatable, Sendable, Codable {
         var name: String
         /// Tables, indexes, sequences and views, without the system's own.
@@ -96,7 +96,7 @@ struct UpgradeSurvey: Equatable, Sendable, Codable {
 }
 
 extension UpgradeSurvey {
-    init(output: [UInt8]) throws(AnswerProblem) {
+    package init(output: [UInt8]) throws(AnswerProblem) {
         guard output.count < 1 << 22,
             let survey = try? JSONDecoder().decode(Self.self, from: Data(output)),
             (0..<1 << 56).contains(survey.bytes),
@@ -121,7 +121,9 @@ extension Observer {
         var directories: [MemberName: Question<[VersionedData]>] = [:]
         var survey: [MemberName: Question<UpgradeSurvey>] = [:]
         for (node, shown) in observed.nodes.compactMapValues(\.value) {
-            for container in members(on: node, shown) {
+            // A recreation that was cut short leaves two containers of one member.
+            for container in members(on: node, shown)
+            where container.id == shown.container(container.service)?.id {
                 let name = MemberName(container.service.rawValue)
                 directories[name] = VersionedData.question(in: container.id, on: node)
                 guard let target, name == observed.leader, !isRequired else { continue }
