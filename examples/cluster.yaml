@@ -299,6 +299,17 @@ firewall:
   monitoring: [10.0.9.5]        # optional; may query Patroni's REST API and HAProxy's statistics
   servers: [10.0.0.254]         # optional; other source addresses of the servers' connections (NAT)
 
+# Optional, and only needed while `matriarch migrate` moves an existing database into this cluster. See
+# docs/migrate.md.
+# migration:
+#   source: { secret: old-database }      # holds postgresql://user:password@host/database
+#   sourceAdmin: { secret: old-admin }    # optional; a role that can create a subscription there, for a rollback
+#   database: orders                      # optional; the database that receives the data. Default: postgres.database
+#   roles: { legacy: orders, etl: drop }  # optional; the cluster's role for a role of the source
+#   excludeSchemas: [archive]             # optional; schemas that are not migrated
+#   excludeTableData: [public.cache]      # optional; tables that are created without their rows
+#   excludeExtensions: [aws_s3]           # optional; extensions that are not created
+
 # Optional. The Supabase services. Matriarch configures their ports, start order and database connections,
 # and passes them the secrets named above. `matriarch render` shows the result. Variables in `environment`
 # override these defaults. Every service accepts the keys shown for `rest`, and by default runs on the first

@@ -130,7 +130,7 @@ final class ApplyDisplay: OperationUser {
 
 extension Look {
     /// The plan, for people, who are not told to accept what they ask for, or have accepted.
-    fileprivate func text(
+    func text(
         of plan: Plan, _ style: Style, for goal: Goal, accepted: Set<Hazard>
     ) -> String {
         var plan = plan

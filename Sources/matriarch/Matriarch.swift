@@ -59,7 +59,7 @@ struct Matriarch: AsyncParsableCommand {
                 name: "Setup",
                 subcommands: [
                     InitCommand.self, ImportCommand.self, PrepareCommand.self, SecretsCommand.self,
-                    ConnectCommand.self, CACommand.self, DestroyCommand.self,
+                    ConnectCommand.self, MigrateCommand.self, CACommand.self, DestroyCommand.self,
                 ]),
             CommandGroup(
                 name: "Backup and recovery",

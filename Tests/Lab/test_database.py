@@ -347,8 +347,12 @@ class DumpTests(unittest.TestCase):
         return subprocess.run([f"{self.server.programs}/pg_dump", "-Fc", "-U", "postgres", "-h",
                                self.server.folder, database], stdout=subprocess.PIPE, check=True).stdout
 
+    def run_load(self, data, database, clean="", *roles):
+        program = DUMP.with_name("dump_roles.py").read_text(encoding="utf-8")
+        return self.run_program("load", database, clean, program, *roles, data=data)
+
     def load(self, data, database, *words):
-        outcome = self.run_program("load", database, *words, data=data)
+        outcome = self.run_load(data, database, *words)
         self.assertEqual((outcome.returncode, outcome.stderr), (0, b""))
         self.assertEqual(self.server.sql(database, "select films()"), "99999")
         # Spilo's own are still those of this version.
@@ -359,11 +363,29 @@ class DumpTests(unittest.TestCase):
         for dump in (self.dump("shop"), self.dump_otherwise("shop")):
             self.setUp()
             self.load(dump, "old")
-            refused = self.run_program("load", "old", data=dump)
+            refused = self.run_load(dump, "old")
             self.assertEqual((refused.returncode, refused.stdout), (3, b""))
             self.assertIn(b"the database old already has tables (1), so nothing was loaded", refused.stderr)
             self.server.sql("old", "delete from film")
             self.load(dump, "old", "clean")
+
+    # The load failed on the first role that the cluster did not have.
+    def test_unknown_owners_and_grants_are_mapped_or_dropped(self):
+        self.server.sql("postgres", "create database theirs template template0", "create role legacy", "create role ghost",
+                        "create role viewer", "create role reports")
+        self.server.sql("theirs", "create table note as select 'GRANT ALL ON x TO ghost;' as text",
+                        "create table big as select md5(g::text) from generate_series(1, 99999) g",
+                        "alter table note owner to legacy", "grant select on note to ghost, viewer")
+        dump = self.dump_otherwise("theirs")
+        self.server.sql("postgres", "drop database theirs", "drop role legacy, ghost, viewer")
+        for failed in (self.run_load(dump[:len(dump) // 2], "old"), self.run_load(dump, "old", "", "viewer=typo")):
+            self.assertEqual(failed.returncode, 1)
+            self.assertEqual(self.server.sql("old", "select to_regclass('note')"), "")
+        outcome = self.run_load(dump, "old", "", "viewer=reports")
+        self.assertEqual((outcome.returncode, outcome.stderr.decode().splitlines()), (0, [
+            "matriarch: the objects of the role legacy belong to postgres",
+            "matriarch: the privileges of the role ghost are dropped", "matriarch: the role viewer is mapped to reports"]))
+        self.assertEqual(self.server.sql("old", "set role reports", "table note"), "GRANT ALL ON x TO ghost;")
 
     def test_any_pg_restore_loads_a_dump(self):
         self.server.sql("postgres", "create database plain template template0")
@@ -387,17 +409,17 @@ class DumpTests(unittest.TestCase):
         self.server.sql("users", "create function user_management.one() returns int language sql as 'select 1'")
         functions = self.dump("users")
         self.server.sql("users", "create table user_management.person as select 1 as id")
-        outcome = self.run_program("load", "old", data=self.dump("users"))
+        outcome = self.run_load(self.dump("users"), "old")
         self.assertEqual((outcome.returncode, outcome.stderr), (0, b""))
         self.assertEqual(self.server.sql("old", "select id, user_management.one() from user_management.person"), "1|1")
         self.server.sql("old", "drop table user_management.person", "drop function user_management.one")
-        self.assertEqual(self.run_program("load", "old", data=functions).returncode, 0)
+        self.assertEqual(self.run_load(functions, "old").returncode, 0)
         self.assertEqual(self.server.sql("old", "select user_management.one()"), "1")
 
     def test_a_damaged_dump_loads_nothing(self):
         dump = self.dump("shop")
         for size in (100, len(dump) // 2):
-            outcome = self.run_program("load", "old", data=dump[:size])
+            outcome = self.run_load(dump[:size], "old")
             self.assertEqual(outcome.returncode, 1, outcome.stderr)
             self.assertEqual(self.server.sql("old", "select to_regclass('film') is null"), "t")
 

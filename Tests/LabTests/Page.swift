@@ -52,7 +52,9 @@ final class Page {
     }
 
     static func acts(_ command: String) -> Bool {
-        acting.contains(String(command.split(separator: " ")[1]))
+        let words = command.split(separator: " ").map(String.init)
+        return acting.contains(words[1])
+            || words[1] == "migrate" && !["check", "status"].contains(words[2])
     }
 
     /// - Parameters:

@@ -22,8 +22,11 @@ struct SchemaTests {
         let tree = try YAMLText.parse(bytes).get()
         var coverage = Coverage()
         coverage.visit(.object(ManifestShape.root(Components.known)), [tree], path: "")
-        // It excludes the other keys there, so it stands in a comment.
-        #expect(coverage.missing() == [".etcd.endpoints"])
+        // These stand in comments: the first excludes the other keys there, and the second is temporary.
+        #expect(coverage.missing().filter { !$0.hasPrefix(".migration") } == [".etcd.endpoints"])
+        for key in Migration.keys {
+            #expect(String(decoding: bytes, as: UTF8.self).contains("#   \(key.name):"))
+        }
     }
 
     /// Which keys of the shape a manifest shows, those that several places share once for all.

@@ -43,7 +43,7 @@ struct SuperuserRuleTests {
         // These log in as PgBouncer's roles or as the replication user, or are the user's own session.
         let exempt: Set = [
             "PoolerAnswer.swift", "PoolerHold.swift", "PoolerText.swift", "LeaderAccess.swift",
-            "InsideCommands.swift",
+            "InsideCommands.swift", "pooler_route.sh",
         ]
         var count = 0
         for source in try sources() where !exempt.contains(source.name) {
@@ -73,7 +73,9 @@ struct SuperuserRuleTests {
                 }
             }
         }
-        // The target schema of CREATE EXTENSION, and a setting of Realtime's own sessions.
-        #expect(found.sorted() == ["CatalogTasks.swift", "SupabaseDefaults.swift"])
+        // The target schema of CREATE EXTENSION, a setting of Realtime's own sessions, and REFRESH MATERIALIZED VIEW,
+        // which runs as the view's owner.
+        #expect(
+            found.sorted() == ["CatalogTasks.swift", "SupabaseDefaults.swift", "migration_copy.py"])
     }
 }

@@ -155,13 +155,13 @@ struct PoolerPauseTests {
     func twoServers(shell: Shell) throws {
         var pause = pause
         // Long enough that probes do not overlap on a busy machine.
-        pause.interval = 1
+        (pause.interval, pause.overlap) = (1, 40)
         let held = try shell.start(pause.hold(on: "db-1").command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
         try scratch.write("", to: "two-servers")
         try scratch.write("1798113850.1\n", to: "leader")
-        try until("two probes have reached the new leader") {
-            ((try? scratch.text("turn"))?.count ?? 0) >= 4
+        try until("several probes have reached the new leader") {
+            ((try? scratch.text("turn"))?.count ?? 0) >= 8
         }
         #expect(isPaused)
         try FileManager.default.removeItem(atPath: "\(scratch.path)/two-servers")

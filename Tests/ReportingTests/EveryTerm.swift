@@ -43,6 +43,12 @@ extension Scenario {
         .task(SetUpServer(node: "hil-1", need: ServerSetup().needs[0], setup: ServerSetup())),
         .task(BeginMaintenance(node: "hil-1")), .task(ForgetLeaders()),
         .task(SetDataAside(member: "postgres-1")),
+        .task(RecordMigration(record: MigrationRecord(database: "shop"), node: "hil-1")),
+        .task(
+            MigrationStep(
+                verb: .cutover,
+                request: MigrationRequest(
+                    Migration(source: "old"), in: topology.desired, secrets: Secrets()))),
         .task(
             CheckUpgradeImage(
                 image: ImageReference("spilo-18:1"), node: "hil-1", from: 17, to: 18,

@@ -26,6 +26,8 @@ package struct Observed: Equatable, Sendable, Codable {
     package var catalog: Reading<ObservedCatalog>?
     /// Asked while a major upgrade is declared, unfinished or being undone.
     package var upgrade: ObservedUpgrade?
+    /// Asked only for `migrate`, and not part of a saved observation.
+    package var migration: Reading<MigrationSurvey>?
     /// What each server notes of applies: who holds its lock, then the newest lines of its history; in no saved
     /// observation.
     package var applies: [NodeName: String]?

@@ -24,8 +24,16 @@ package struct Question<Answer: Sendable>: Sendable {
         on node: NodeName, within limit: Duration,
         read: @escaping @Sendable ([UInt8]) throws -> Answer, script: () throws -> String
     ) {
+        self.init(on: node, read: read) { Script(preluded: try script(), limit: limit) }
+    }
+
+    /// For a script that has input.
+    init(
+        on node: NodeName, read: @escaping @Sendable ([UInt8]) throws -> Answer,
+        script: () throws -> Script
+    ) {
         self.node = node
-        self.script = Result { Script(preluded: try script(), limit: limit) }
+        self.script = Result { try script() }
         self.read = { result in
             guard result.succeeded else { throw FailedQuery(description: result.complaint) }
             return try read(result.output)

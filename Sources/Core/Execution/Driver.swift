@@ -139,6 +139,7 @@ extension Observed {
             case .remnants: remnants = fresh.remnants
             case .digest: digests = fresh.digests
             case .upgrade: upgrade = fresh.upgrade
+            case .migration: migration = fresh.migration
             case .catalog: catalog = fresh.catalog
             case .component(let address):
                 var nodes = components[address.service] ?? [:]

@@ -98,6 +98,9 @@ package struct Observer: ReadingSource {
         for case .upgrade(let isRequired) in parts {
             result.upgrade = await askAboutUpgrade(result, isRequired: isRequired)
         }
+        for case .migration(let request) in parts {
+            result.migration = await askAboutMigration(request, result)
+        }
         // Dumps begin while a Patroni is waited for that does not answer.
         let outdated = parts.filter {
             guard case .vitalsOf(let name) = $0 else { return false }

@@ -2,7 +2,7 @@
 package struct Components: Hashable, Sendable {
     /// All there are: one line registers one.
     package static let known: [any DeclaredPart.Type] = [
-        HAProxy.self, Pooler.self, Backups.self, TLS.self, Firewall.self,
+        HAProxy.self, Pooler.self, Backups.self, TLS.self, Firewall.self, Migration.self,
     ]
 
     /// Those that a manifest may declare; a test adds its own.

@@ -28,6 +28,8 @@ package enum Goal: Hashable, Sendable {
     case restored(Restore)
     /// The cluster runs the major version, and has the data, from before its last upgrade.
     case upgradeUndone
+    /// A migration into the cluster has reached this stage.
+    case migration(MigrationGoal)
     /// Every server has what a cluster needs there.
     case prepared(ServerSetup)
     /// No certificate is due. Renewed ones keep their CA, names and lifetime, whatever the manifest says of these.
@@ -55,6 +57,7 @@ package enum Goal: Hashable, Sendable {
         switch self {
         case .manifest: [.catalog, .upgrade(isRequired: false)]
         case .upgradeUndone: [.upgrade(isRequired: true)]
+        case .migration(let goal): [.migration(goal.request)]
         case .prepared(let setup): [.setup(setup)]
         case .destroyed: [.remnants]
         default: []
@@ -67,7 +70,7 @@ package enum Goal: Hashable, Sendable {
         case .stopped, .recovered, .restored, .upgradeUndone, .destroyed: [.outage]
         case .manifest, .leader, .successor, .restarted, .rebuilt, .paused, .inMaintenance,
             .working,
-            .etcdFounded, .prepared, .certificatesRenewed:
+            .etcdFounded, .prepared, .certificatesRenewed, .migration:
             []
         }
     }

@@ -172,6 +172,10 @@ package enum Hazard: String, Hashable, Sendable, CaseIterable, Comparable {
     case openPorts = "open-ports"
     /// The data is converted to another major version of PostgreSQL.
     case majorUpgrade = "major-upgrade"
+    /// Tables of a migration's source that have no key get `REPLICA IDENTITY FULL`.
+    case replicaIdentity = "replica-identity"
+    /// The source of a migration does not follow the cluster after the cutover.
+    case noRollback = "no-rollback"
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 

@@ -142,6 +142,7 @@ extension Topology {
         let nodes = observed.nodes.compactMapValues(\.value)
         withLogging = Set(nodes.filter { $0.value.hasLogging == true }.keys)
         withStartInterval = Set(nodes.filter { $0.value.knowsStartInterval }.keys)
+        namedDatabases = nodes.mapValues(PoolerRoute.namedDatabases).filter { !$0.value.isEmpty }
         kept = FixedAtCreation.all(self, observed)
         encryption = Encryption(desired, observed)
     }

@@ -38,7 +38,8 @@ package struct ProblemCode: Hashable, Sendable, CustomStringConvertible {
 
     /// Every code, in the order of the reference page.
     package static let topics: [Topic] = [
-        health, rollout, upgrades, servers, operations, etcd, routing, settings, roles, pooler,
+        health, rollout, upgrades, migrations, servers, operations, etcd, routing, settings, roles,
+        pooler,
         backups, tls,
         firewall, removal, planNotes, checks, writeChecks,
     ]

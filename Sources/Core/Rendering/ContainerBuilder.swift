@@ -134,6 +134,8 @@ struct ContainerBuilder {
     /// The database as a service on `node` reaches it.
     func database(from node: NodeName) -> DatabaseEndpoint {
         var database = directDatabase(from: node)
+        // During a migration, the pooler can lead to the source, which does not know the services' roles.
+        guard desired.migratedDatabase != database.name else { return database }
         database.pooler =
             desired.components.withContainers.lazy
             .compactMap { $0.pool(from: node, nodes) }.first

@@ -28,6 +28,7 @@ extension Goal {
         case .prepared: return "the servers of \(name) are ready; next: matriarch apply"
         case .certificatesRenewed: return "no certificate of \(name) is waiting to be renewed"
         case .destroyed(let removal): return removal.outcome(in: look)
+        case .migration(let goal): return goal.outcome(in: look)
         case .upgradeUndone:
             let version = look.observed.leaderVersion.map(String.init) ?? "the old version"
             return

@@ -105,6 +105,10 @@ package struct PlanReport: Sendable {
         if outline.hazards.contains(.majorUpgrade) {
             return "Writes pause while the leader is upgraded; the notes say for how long." + held
         }
+        if json.items("steps").contains(where: { $0["action"]?["type"] == .string("migration") }) {
+            return outline.costs[.writePause] == nil
+                ? nil : "Writes pause for about a second." + held
+        }
         if outline.switchovers > 0 {
             return "A switchover pauses writes for a second or two." + held
                 + (hasOrigin ? " To postpone it: --no-write-pause." : "")

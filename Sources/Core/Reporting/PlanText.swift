@@ -174,6 +174,8 @@ extension Hazard {
         case .endSessions: "sessions with a long-running transaction are terminated"
         case .authority: "connections that rely on the previous CA fail"
         case .majorUpgrade: "a later rollback to the old version loses all writes since the upgrade"
+        case .replicaIdentity: "updates of tables without a key get slower and write more WAL"
+        case .noRollback: "a rollback to the source loses all writes since the cutover"
         case .openPorts: "hosts or clients that are refused today can connect"
         }
     }

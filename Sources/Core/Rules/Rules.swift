@@ -70,6 +70,8 @@ package enum ReadingNeed: Hashable, Sendable {
     case catalog
     /// With `patroni`: what a major upgrade depends on, if one is declared or unfinished, or if `isRequired`.
     case upgrade(isRequired: Bool)
+    /// With `patroni`: both databases of a migration, as the leader sees them.
+    case migration(MigrationRequest)
     /// What each server lacks of that.
     case setup(ServerSetup)
     /// What each server holds of the cluster besides its compose containers.

@@ -93,6 +93,10 @@ extension BackupCommand {
                 The database must already exist and must not contain tables. The manifest does \
                 not need `backups`.
 
+                If the dump names a role that the cluster does not have, the database's owner gets \
+                that role's objects, and its privileges are dropped. The command lists each such \
+                role. Use --map-role to choose another role.
+
                 With --clean, the objects in the file replace existing objects of the same name, \
                 and their current rows are lost. The command therefore shows what it will do, \
                 asks for confirmation, and takes the cluster's lock.
@@ -122,7 +126,19 @@ extension BackupCommand {
                 """)
         var clean = false
 
+        @Option(
+            help: ArgumentHelp(
+                "Give the objects and privileges of the dump's role OLD to the role NEW. May be repeated.",
+                valueName: "old=new"))
+        var mapRole: [String] = []
+
         @OptionGroup var consent: ConsentOptions
+
+        func validate() throws {
+            for pair in mapRole where pair.split(separator: "=").count < 2 {
+                throw ValidationError("--map-role expects OLD=NEW, such as legacy_owner=app.")
+            }
+        }
 
         func run() async throws {
             let entry = try manifest.onlyCluster()
@@ -144,7 +160,7 @@ extension BackupCommand {
             let progress = { @Sendable in
                 "\(ByteCount(Int64(lseek(input, 0, SEEK_CUR))).rounded) of \(size)"
             }
-            let words = DatabaseDump.load(into: database, isCleaned: clean)
+            let words = DatabaseDump.load(into: database, isCleaned: clean, mapping: mapRole)
             let load = { @Sendable in
                 try await withProgress(progress) {
                     try await Conversation.run("backup load", desired) { look in

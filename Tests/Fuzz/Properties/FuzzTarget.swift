@@ -28,6 +28,8 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("known-hosts", KnownHostsPromises.check),
         FuzzTarget("ssh-config", SSHConfigurationPromises.check),
         FuzzTarget("secrets", SecretsPromises.check),
+        FuzzTarget("upgrade", UpgradePromises.check),
+        FuzzTarget("migration", MigrationPromises.check),
     ]
 
     /// - Returns: `nil` where no target has this name.

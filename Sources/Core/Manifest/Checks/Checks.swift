@@ -41,6 +41,7 @@ struct Checks {
         backups()
         tls()
         firewall()
+        migration()
         dnsName()
         supabase()
     }

@@ -5,7 +5,7 @@ extension Pooler {
     ) -> [Hold] {
         switch action {
         case .patroni(.switchover): break
-        case .task where action.isUpgradeCutover: break
+        case .task where action.isUpgradeCutover || action.switchesMigration: break
         // Of a replica it costs less.
         case .patroni(.restart), .patroni(.restartNow):
             guard disruption >= .writePause else { return [] }
@@ -13,14 +13,16 @@ extension Pooler {
         }
         // Whoever asks for a restart may want to mend a leader that hangs.
         let waits = if case .patroni(.restartNow) = action { false } else { whenBusy == .wait }
-        // An upgrade can wait for a quiet moment, and would otherwise fail transactions for many seconds.
-        let isRequired = action.isUpgradeCutover && whenBusy != .end
+        // A cutover can wait for a quiet moment, and would otherwise fail transactions.
+        let isCutover = action.isUpgradeCutover || (action.task as? MigrationStep)?.verb == .cutover
+        let isRequired = isCutover && whenBusy != .end
         return nodes.map { node in
             var pause = PoolerPause(
                 port: writePort, project: topology.desired.project,
                 leader: server(from: node, topology))
             // Over many seconds, frequent logins would take CPU time from pg_upgrade.
             if action.isUpgradeCutover { pause.interval = 0.4 }
+            if action.switchesMigration { (pause.followsRoute, pause.interval) = (true, 0.05) }
             var hold = pause.hold(on: node)
             hold.attempts = waits || isRequired ? nil : Self.attempts
             if whenBusy == .end { hold.lastResort = pause.holdByForce(on: node).command }
@@ -48,6 +50,10 @@ struct PoolerPause {
     var longest = 45
     /// Seconds between two questions for the leader.
     var interval = 0.1
+    /// For how many seconds HAProxy may list both the old and the new leader.
+    var overlap = 2
+    /// The pause is for a migration, and ends when the route changes instead of the leader.
+    var followsRoute = false
 
     /// In fifths of a second, for one look at its end.
     var look = 25
@@ -70,7 +76,8 @@ struct PoolerPause {
 
     private func hold(on node: NodeName, by take: String, within limit: Duration) -> Hold {
         var hold = Hold(
-            "clients wait at the pooler", on: node, take: inside(take), release: inside(resume),
+            "clients wait at the pooler", on: node, take: inside(take),
+            release: inside(settle + resume),
             limit: limit)
         hold.end = Hold.End(
             query: Query(Script(preluded: inside(lookForEnd), limit: .seconds(15))),
@@ -98,7 +105,7 @@ struct PoolerPause {
         isMine() { read -r whose 2> /dev/null < \(mark) && [ "$whose" = "$mine" ]; }
         since=$(ask "$1") || since=$(ask "$1")
         [ -n "$since" ] || { echo 'PgBouncer cannot reach the leader' >&2; exit 1; }
-        mine=$$-$(clock)
+        \(followsRoute ? "since=$(cat \(PoolerRoute.current)); " : "")mine=$$-$(clock)
         rm -f \(mark).*
         echo "$mine" > \(mark)
         for turn in 1 2 3 4 5 6 7 8 9 10; do
@@ -115,26 +122,45 @@ struct PoolerPause {
         """
     }
 
-    /// Ends the pause once HAProxy routes to a new leader and to no other member.
-    ///
-    /// HAProxy can list the old leader as up for a moment after the new one. It cuts a login that it sent there, and
-    /// PgBouncer then refuses clients. Each probe therefore opens two connections at once: round robin sends one of
-    /// them to the old leader for as long as it is listed.
-    ///
-    /// A probe does not wait for the previous one, because HAProxy keeps a connection to a stopped leader for a
-    /// second. The first probe is delayed to leave the CPU to Patroni, which needs longer in any case.
+    /// Ends the pause. The first check is delayed to leave the CPU to Patroni, which needs longer in any case.
     private var watch: String {
         """
         goOn() { \(console("RESUME")) && echo $(($(clock) - begun)) > \(over); }
-          hasMoved() { [ "$({ ask "$1" & ask "$1"; wait; } | grep -v -x -F "$since" | grep -c .)" = 2 ]; }
+          waits() { isMine && [ $(($(clock) - begun)) -lt \(100 * longest) ]; }
           sleep 0.5
           \(console("RELOAD"))
-          while isMine && [ ! -e \(over) ] && [ $(($(clock) - begun)) -lt \(100 * longest) ]; do
-            { hasMoved "$1" && isMine && [ ! -e \(over) ] && goOn; } &
+          \(followsRoute ? awaitRoute : awaitLeader)
+          if isMine || [ ! -e \(mark) ]; then goOn; fi
+        """
+    }
+
+    /// Waits until HAProxy routes to a new leader and to no other member.
+    ///
+    /// A probe does not wait for the previous one, because HAProxy keeps a connection to a stopped leader for a second.
+    ///
+    /// HAProxy can still list the old leader for a moment after the new one. It cuts a login that it sent there, and
+    /// PgBouncer then refuses clients. So two simultaneous logins have to succeed, one of which round robin would
+    /// send to the old leader. HAProxy's checks need less than two seconds, and a busy server may fail every pair.
+    private var awaitLeader: String {
+        """
+        while waits && [ ! -e \(over).seen ]; do
+            { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && : > \(over).seen; } &
             sleep \(interval)
           done
-          if [ ! -e \(over) ] && { isMine || [ ! -e \(mark) ]; }; then goOn; fi
+          seen=$(clock)
+          while waits && [ $(($(clock) - seen)) -lt \(100 * overlap) ]; do
+            [ "$({ ask "$1" & ask "$1"; wait; } | grep -v -x -F "$since" | grep -c .)" != 2 ] || break
+          done
         """
+    }
+
+    private var awaitRoute: String {
+        #"while waits && [ "$(cat \#(PoolerRoute.current))" = "$since" ]; do sleep \#(interval); done"#
+    }
+
+    /// If Matriarch is killed, the switch continues on the leader. Clients must not resume before its outcome.
+    private var settle: String {
+        followsRoute ? "\(isOver) || timeout 8 sh \(PoolerRoute.program) settle || :; " : ""
     }
 
     private var complain: String {

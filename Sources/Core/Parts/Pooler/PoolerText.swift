@@ -11,11 +11,19 @@ struct PoolerText {
 
     private enum Way: String, CaseIterable { case write, read }
 
-    static let paths = ["pooler/start", "pooler/hba"] + Way.allCases.map { "pooler/\($0).ini" }
+    static let paths =
+        ["pooler/start", "pooler/hba", PoolerRoute.path] + Way.allCases.map { "pooler/\($0).ini" }
 
     var files: [FileSpec] {
+        let load =
+            route == nil
+            ? pooler.reload
+            : "sh \(PoolerRoute.program) prepare; \(pooler.reload); sh \(PoolerRoute.program) follow"
         let reader = FileReader(
-            service: Pooler.service, folder: Self.folder, load: ["sh", "-c", pooler.reload])
+            service: Pooler.service, folder: Self.folder, load: ["sh", "-c", load])
+        let routing = route?.script(
+            for: pooler, reaching: pooler.server(from: node, topology),
+            verifiesTLS: topology.desired.tls != nil && !isLenient)
         func file(_ path: String, _ text: String, _ readers: [FileReader]) -> FileSpec {
             FileSpec(
                 path: "pooler/\(path)", content: ResolvedText("\(head)\(text)"), readers: readers,
@@ -23,6 +31,29 @@ struct PoolerText {
         }
         return [file("start", start, []), file("hba", rules, [reader])]
             + Way.allCases.map { file("\($0).ini", settings(for: $0), [reader]) }
+            + (routing.map { [file("route", $0, [reader])] } ?? [])
+    }
+
+    private var route: PoolerRoute? { topology.desired.migratedDatabase.map(PoolerRoute.init) }
+
+    /// Some member has no certificate yet.
+    private var isLenient: Bool {
+        topology.encryption.lenient.contains(node) && !topology.places.allSatisfy(\.usesTLS)
+    }
+
+    /// The entries of `[databases]` besides the fallback, each after a line break.
+    private func namedDatabases(at address: String) -> String {
+        let former = (topology.namedDatabases[node] ?? []).filter { $0 != route?.database }
+        var lines = former.sorted().flatMap {
+            [PoolerRoute.comment(naming: $0), "\(PoolerRoute.key($0)) = \(address)"]
+        }
+        if let route {
+            lines += [
+                PoolerRoute.comment(naming: route.database),
+                "\(PoolerRoute.authDatabase) = \(address) dbname=\(topology.desired.postgres.database)",
+            ]
+        }
+        return lines.map { "\n" + $0 }.joined()
     }
 
     private var head: String {
@@ -38,8 +69,6 @@ struct PoolerText {
         guard let tls = topology.desired.tls else { return "" }
         let own = CertificateFile.server(of: .pooler).inside
         let isRequired = tls.isRequired && !topology.exposures.values.contains(where: \.takesPlain)
-        let isLenient =
-            topology.encryption.lenient.contains(node) && !topology.places.allSatisfy(\.usesTLS)
         return """
 
             client_tls_sslmode = \(isRequired ? "require" : "allow")
@@ -69,9 +98,12 @@ struct PoolerText {
         let size = pooler.connections(in: desired)
         let isForWrites = way == .write
         let wait = desired.rollout.recoveryTimes.poolerLogin.components.seconds
+        let address =
+            "host=\(database.host) port=\(isForWrites ? database.port : database.readPort)"
+        let routing = route == nil ? "" : "\n\n%include \(Self.scratch)/\(way.rawValue).route"
         return """
             [databases]
-            * = host=\(database.host) port=\(isForWrites ? database.port : database.readPort)
+            * = \(address)\(namedDatabases(at: address))
             \(users)
             [pgbouncer]
             %include \(Self.scratch)/tls.ini\(certificates)
@@ -84,7 +116,7 @@ struct PoolerText {
             auth_hba_file = \(Self.folder)/hba
             auth_file = \(Self.scratch)/userlist.txt
             auth_user = \(Pooler.role)
-            auth_dbname = \(desired.postgres.database)
+            auth_dbname = \(route == nil ? desired.postgres.database : PoolerRoute.authDatabase)
             auth_query = SELECT uname, phash FROM \(Pooler.lookUp)($1) WHERE uname IS NOT NULL
 
             # With sessions, a hold would wait for their ends.
@@ -112,7 +144,7 @@ struct PoolerText {
             tcp_keepidle = 30
             tcp_keepintvl = 10
             tcp_keepcnt = 3
-            tcp_user_timeout = 60000
+            tcp_user_timeout = 60000\(routing)
 
             """
     }
@@ -136,32 +168,36 @@ struct PoolerText {
     /// and at TERM waits until the last client has left. Where the image has openssl, it makes a certificate for
     /// itself, as Spilo does.
     private var start: String {
-        """
-        umask 077
-        cd \(Self.scratch) || exit
-        ulimit -n "$(ulimit -Hn)"
-        printf '"\(Pooler.role)" "%s"\\n' "$(printf %s "$PGPASSWORD" | sed 's/"/""/g')" > userlist.txt
-        unset PGPASSWORD
-        [ -s tls.key ] || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 \\
-          -nodes -days 3650 -subj /CN=pooler -keyout tls.key -out tls.crt 2> /dev/null ||
-          rm -f tls.key
-        : > tls.ini
-        if [ -s tls.key ]; then
-          printf 'client_tls_%s\\n' 'sslmode = allow' 'key_file = \(Self.scratch)/tls.key' \\
-            'cert_file = \(Self.scratch)/tls.crt' > tls.ini
-        fi
-        serve() {
-          pgbouncer "\(Self.folder)/$1.ini" &
-          trap "isLast=1; kill -INT $!; kill $reader 2> /dev/null" TERM
-          wait $!
-          while kill -0 $! 2> /dev/null; do wait $!; done
-        }
-        while serve read; [ -z "$isLast" ]; do sleep 1; done &
-        reader=$!
-        serve write
-        [ -z "$isLast" ] || wait "$reader"
+        let program = PoolerRoute.program
+        let routing =
+            route == nil
+            ? "" : "\n[ ! -e \(program) ] || { sh \(program) prepare; sh \(program) follow; }"
+        return """
+            umask 077
+            cd \(Self.scratch) || exit
+            ulimit -n "$(ulimit -Hn)"
+            printf '"\(Pooler.role)" "%s"\\n' "$(printf %s "$PGPASSWORD" | sed 's/"/""/g')" > userlist.txt\(routing)
+            unset PGPASSWORD
+            [ -s tls.key ] || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 \\
+              -nodes -days 3650 -subj /CN=pooler -keyout tls.key -out tls.crt 2> /dev/null ||
+              rm -f tls.key
+            : > tls.ini
+            if [ -s tls.key ]; then
+              printf 'client_tls_%s\\n' 'sslmode = allow' 'key_file = \(Self.scratch)/tls.key' \\
+                'cert_file = \(Self.scratch)/tls.crt' > tls.ini
+            fi
+            serve() {
+              pgbouncer "\(Self.folder)/$1.ini" &
+              trap "isLast=1; kill -INT $!; kill $reader 2> /dev/null" TERM
+              wait $!
+              while kill -0 $! 2> /dev/null; do wait $!; done
+            }
+            while serve read; [ -z "$isLast" ]; do sleep 1; done &
+            reader=$!
+            serve write
+            [ -z "$isLast" ] || wait "$reader"
 
-        """
+            """
     }
 }
 

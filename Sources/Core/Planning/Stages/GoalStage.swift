@@ -30,7 +30,7 @@ struct GoalStage: Stage {
             && (situation.health.leader != nil && !situation.health.isPaused
                 || !restarts.contains { isDown($0) && isMember($0) }):
             return restart(restarts, situation.health.leader)
-        case .leader, .successor, .restarted, .rebuilt, .inMaintenance: break
+        case .leader, .successor, .restarted, .rebuilt, .inMaintenance, .migration: break
         }
         IdentityStage(draft).refuse()
         guard MemberStage(draft).isSettled(), draft.blockers.isEmpty else { return }
@@ -57,6 +57,7 @@ struct GoalStage: Stage {
             guard let member = member(name) else { return }
             rebuild(member, leader, since)
         case .inMaintenance(let node): StopStartStage(draft).stop(on: node, leader: leader)
+        case .migration(let goal): MigrationStage.plan(goal, in: draft)
         case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored, .prepared,
             .certificatesRenewed, .destroyed, .upgradeUndone:
             return

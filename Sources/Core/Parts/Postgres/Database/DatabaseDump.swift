@@ -17,9 +17,15 @@ package enum DatabaseDump {
     /// Loads what standard input has, all or nothing. A database that has tables is refused, with
     /// exit status 3.
     ///
-    /// - Parameter isCleaned: what the file has is dropped first.
-    package static func load(into database: String, isCleaned: Bool) -> [String] {
-        program + ["load", database] + (isCleaned ? ["clean"] : [])
+    /// - Parameters:
+    ///   - isCleaned: what the file has is dropped first.
+    ///   - roles: `OLD=NEW` pairs. The database's owner gets the objects of any other role that the cluster lacks,
+    ///     and the privileges of such a role are dropped.
+    package static func load(
+        into database: String, isCleaned: Bool, mapping roles: [String]
+    ) -> [String] {
+        let filter = String(decoding: PackageResources.dump_roles_py, as: UTF8.self)
+        return program + ["load", database, isCleaned ? "clean" : "", filter] + roles
     }
 
     private static let program = [

@@ -1,7 +1,8 @@
 # One database as a file in pg_dump's custom format. See DatabaseDump.swift.
 #
 #   dump DATABASE END [LEADER]     to standard output, and END after it. LEADER: this is a replica of that one
-#   load DATABASE [clean]          from standard input, all of it or nothing
+#   load DATABASE clean|'' ROLES [OLD=NEW…]
+#                                  from standard input, all of it or nothing. ROLES is the text of dump_roles.py
 set -eu
 
 # Spilo puts things of its own into every database, at each promotion, and more into the one called postgres.
@@ -51,7 +52,8 @@ dump() {
 }
 
 load() {
-    database=$1 clean=${2:-}
+    database=$1 clean=$2 roles=$3
+    shift 3
     tables=$([ "$clean" ] && echo 0 || count_tables "$database")
     if [ "$tables" != 0 ]; then
         echo "matriarch: the database $database already has tables ($tables), so nothing was loaded. Specify an empty" \
@@ -69,6 +71,19 @@ load() {
             echo "matriarch: pg_cron jobs are not loaded. If the dump had any, schedule them again" >&2
     fi
     sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($own) /d" "$folder/list" > "$folder/chosen"
+    known=$(ask -d "$database" -c 'SELECT json_agg(rolname) FROM pg_roles')
+    owner=$(ask -d "$database" -c 'SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database()')
+    changes=$(pg_restore -s -L "$folder/chosen" -f - < "$folder/start" 2> /dev/null |
+        python3 -I -c "$roles" describe "$known" "$owner" "$@")
+    if [ -n "$changes" ]; then
+        # The script ends with its own COMMIT, so a script that is cut short changes nothing.
+        { cat "$folder/start" - | pg_restore --single-transaction -L "$folder/chosen" ${clean:+--clean --if-exists} -f - ||
+            touch "$folder/failed"; } | { python3 -I -c "$roles" rewrite "$known" "$owner" "$@" || touch "$folder/failed"; } |
+            PGOPTIONS=--search_path=pg_catalog psql -X -q -w -v ON_ERROR_STOP=1 -U postgres -d "$database" > /dev/null
+        [ ! -e "$folder/failed" ] || exit 1
+        printf '%s\n' "$changes" >&2
+        return
+    fi
     cat "$folder/start" - | pg_restore -U postgres -w --single-transaction -L "$folder/chosen" \
         ${clean:+--clean --if-exists} -d "$database"
 }

@@ -8,7 +8,7 @@ of_extensions AS (SELECT classid, objid FROM pg_depend WHERE deptype = 'e'),
 -- Not those of PostgreSQL, Spilo, Matriarch, Supabase and extensions.
 schemas AS (
   SELECT oid, nspowner FROM pg_namespace
-  WHERE nspname !~ '^(pg_.*|information_schema|metric_helpers|zmon_utils|cron|matriarch|matriarch_pooler)$'
+  WHERE nspname !~ '^(pg_.*|information_schema|metric_helpers|zmon_utils|cron|matriarch|matriarch_pooler|matriarch_migration)$'
     AND (nspname <> 'user_management' OR EXISTS (SELECT FROM pg_class WHERE relnamespace = pg_namespace.oid))
     AND (to_regrole('supabase_admin') IS NULL OR nspname !~
       '^(auth|storage|_?realtime|extensions|vault|supabase_.*|_analytics|_supavisor|pgbouncer|graphql.*)$')

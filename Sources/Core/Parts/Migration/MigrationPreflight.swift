@@ -1,0 +1,215 @@
+/// Names every obstacle to a migration with its remedy, and everything that a migration leaves out.
+struct MigrationPreflight {
+    let draft: Draft
+    let survey: MigrationSurvey
+    let source: MigrationSurvey.Source
+
+    private var desired: Desired { draft.situation.desired }
+
+    /// Before the schema is loaded.
+    func checkStart() {
+        checkSourceServer()
+        checkSourceData()
+        checkCluster()
+        reportOmissions()
+        reportRollback()
+    }
+
+    private func checkSourceServer() {
+        if source.isStandby {
+            block(
+                .migrationSource, seen: "it is a standby", expected: "a primary",
+                remedy: "Use the address of the primary.")
+        }
+        if source.version > survey.cluster.version {
+            block(
+                .migrationSource, seen: "it runs PostgreSQL \(source.version)",
+                expected: "at most the cluster's version, \(survey.cluster.version)",
+                remedy: "Upgrade the cluster first (docs/upgrades.md).")
+        }
+        if source.walLevel != "logical" {
+            block(
+                .migrationSource, seen: "wal_level is \(source.walLevel)", expected: "logical",
+                remedy:
+                    "Set wal_level = logical (on RDS: rds.logical_replication = 1), and restart the source."
+            )
+        }
+        if source.freeSlots < 3 {
+            block(
+                .migrationSource, seen: "too few replication slots or WAL senders are free",
+                expected: "three of each: one for changes, and two for the initial copy",
+                remedy: "Raise max_replication_slots and max_wal_senders, and restart the source.")
+        }
+        if !source.canReplicate {
+            block(
+                .migrationPrivileges, seen: "the role cannot start replication",
+                expected: "the attribute REPLICATION",
+                remedy: "Run ALTER ROLE … REPLICATION (on RDS: GRANT rds_replication TO …).")
+        }
+        if !source.canCreate {
+            block(
+                .migrationPrivileges, seen: "the role cannot create a publication",
+                expected: "the privilege CREATE on the database",
+                remedy: "Run GRANT CREATE ON DATABASE … TO ….")
+        }
+        if source.hasMigration {
+            block(
+                .migrationLeftovers, seen: "it has the schema matriarch_migration",
+                expected: "a database that takes part in no other migration",
+                remedy:
+                    "Finish the other migration. If it is finished, run DROP SCHEMA matriarch_migration"
+                    + " CASCADE in the source, which also allows writes there again.")
+        }
+    }
+
+    /// What can also appear later, so that it is checked again before a cutover.
+    func checkSourceData() {
+        block(
+            .migrationPrivileges, source.notOwned, "the role does not own",
+            expected: "ownership of every table and sequence, which publishing requires",
+            remedy: "Run GRANT owner TO …, or list the schema in migration.excludeSchemas.")
+        block(
+            .migrationPrivileges, source.rowSecurity, "row security hides rows of",
+            expected: "a role that sees every row, because hidden rows would not be copied",
+            remedy: "Run ALTER ROLE … BYPASSRLS.")
+        block(
+            .migrationData, source.incomparable, "rows cannot be identified in",
+            expected: "a primary key, because a column type such as json has no equality operator",
+            remedy: "Add a primary key, or list the table in migration.excludeTableData.")
+        block(
+            .migrationData, source.unlogged, "replication skips the unlogged tables",
+            expected: "logged tables",
+            remedy: "Run ALTER TABLE … SET LOGGED, or list the table in migration.excludeTableData."
+        )
+        block(
+            .migrationData, source.subscriptions, "it receives changes from the subscriptions",
+            expected: "no enabled subscription, because a cutover cannot stop its writes",
+            remedy: "Disable the subscriptions, and create them in the cluster after the cutover.")
+        if source.largeObjects > 0 {
+            block(
+                .migrationData, seen: "it has \(plural(source.largeObjects, "large object"))",
+                expected: "none, because logical replication skips them",
+                remedy: "Convert them to bytea, or use pg_dump and matriarch backup load instead.")
+        }
+    }
+
+    private func checkCluster() {
+        block(
+            .migrationSchema, source.missingExtensions, "the cluster's image lacks the extensions",
+            expected: "every extension of the source",
+            remedy:
+                "Add them to the image (examples/image), or list unused ones in migration.excludeExtensions."
+        )
+        block(
+            .migrationSchema, source.movedExtensions, "the cluster has another schema for",
+            expected: "the same schema, because column types and defaults name it",
+            remedy: "Run ALTER EXTENSION … SET SCHEMA … with matriarch psql.")
+        block(
+            .migrationSchema, source.unknownRoles, "the cluster has no equivalent for the roles",
+            expected: "a role in the cluster for each owner and grantee",
+            remedy:
+                "Declare each in postgres.roles and apply, or map it to another role or to drop in"
+                + " migration.roles.")
+        block(
+            .migrationSchema, source.unknownExclusions, "it does not have the excluded",
+            expected: "names of existing schemas, and of tables or partitions as schema.table",
+            remedy: "Correct the names in the migration block.")
+        block(
+            .migrationSchema, survey.cluster.missingRoles, "it does not have the roles",
+            of: "cluster", expected: "every role that migration.roles maps to",
+            remedy: "Declare each in postgres.roles, and apply.")
+        block(
+            .migrationLeftovers, survey.cluster.tables, "its database already has", of: "cluster",
+            expected: "no tables in the schemas that are migrated",
+            remedy:
+                "Drop them, choose an empty database with migration.database, or list their schema"
+                + " in migration.excludeSchemas.")
+        if survey.cluster.hasLeftovers {
+            block(
+                .migrationLeftovers, of: "cluster", seen: "it has the schema matriarch_migration",
+                expected: "no objects of an earlier migration",
+                remedy: "Run DROP SCHEMA matriarch_migration CASCADE with matriarch psql.")
+        }
+        let needed = Double(source.bytes) * 1.5
+        for shortage in draft.situation.diskShortages(
+            for: draft.topology.members, bytesEach: needed)
+        {
+            block(
+                .migrationSchema, of: shortage.node.rawValue,
+                seen: "it has \(shortage.disk.free.rounded) of free disk space",
+                expected: "about \(shortage.needed.rounded) for the tables and their indexes",
+                remedy: "Free up or add disk space.")
+        }
+    }
+
+    private func reportOmissions() {
+        let block = desired.migration
+        let omissions = [
+            ("the schemas", block?.excludeSchemas), ("the rows of", block?.excludeTableData),
+            ("the extensions", block?.excludeExtensions),
+            ("the rows of the extension tables", source.extensionTables),
+            ("the event triggers", source.eventTriggers),
+            ("the passwords of the foreign tables", source.foreignTables),
+            ("the database's settings", source.settings.map { String($0.prefix { $0 != "=" }) }),
+        ]
+        for case (let what, let names?) in omissions where !names.isEmpty {
+            advise("not migrated: \(what) \(names.shortList)")
+        }
+        if !source.materializedViews.isEmpty {
+            advise(
+                "materialized views are not copied, but refreshed after the copy and before the"
+                    + " cutover: \(source.materializedViews.shortList)")
+        }
+        if source.locale != survey.cluster.locale {
+            advise(
+                "the encoding and collation are \(source.locale) in the source and"
+                    + " \(survey.cluster.locale) in the cluster, so text may sort differently")
+        }
+        if source.isPatroni {
+            advise(
+                "Patroni appears to manage the source, and drops replication slots that it does not"
+                    + " know. Its configuration needs ignore_slots: [{ type: logical, plugin: pgoutput }]"
+            )
+        }
+        if !source.usesTLS { advise("the connection to the source is not encrypted") }
+        if let refused = survey.logins?.refused, !refused.isEmpty {
+            advise(
+                "the source does not accept the declared password of \(refused.shortList), so the"
+                    + " pooler cannot serve that role between the start and the cutover")
+        }
+    }
+
+    private func reportRollback() {
+        guard !source.canSubscribe else { return }
+        advise(
+            "the source's role cannot create a subscription, so a rollback would lose the writes"
+                + " since the cutover. To keep them, set migration.sourceAdmin")
+    }
+
+    private func advise(_ text: String) { draft.advise(code: .migrationLimits, text) }
+
+    private func block(
+        _ code: ProblemCode, of object: String = "source", seen: String, expected: String,
+        remedy: String
+    ) {
+        draft.block(code: code, object, seen: seen, expected: expected, remedy: remedy)
+    }
+
+    /// Blocks if there are `names`, which complete the sentence that `seen` begins.
+    private func block(
+        _ code: ProblemCode, _ names: [String], _ seen: String, of object: String = "source",
+        expected: String, remedy: String
+    ) {
+        guard !names.isEmpty else { return }
+        block(
+            code, of: object, seen: "\(seen) \(names.shortList)", expected: expected, remedy: remedy
+        )
+    }
+}
+
+extension [String] {
+    /// Up to twenty names, and how many more there are.
+    var shortList: String {
+        prefix(20).joined(separator: ", ") + (count > 20 ? " and \(count - 20) more" : "")
+    }
+}

@@ -1,0 +1,314 @@
+/// Plans one goal of `matriarch migrate`. Every step is derived from what the two databases show, so a command that
+/// was interrupted is simply repeated.
+struct MigrationStage {
+    private let draft: Draft
+    private let request: MigrationRequest
+    private let survey: MigrationSurvey
+    /// The steps run one after the other.
+    private var last: [StepID] { draft.steps.suffix(1).map(\.id) }
+    private var situation: Situation { draft.situation }
+    private var database: String { situation.desired.migratedDatabase ?? "" }
+
+    static func plan(_ goal: MigrationGoal, in draft: Draft) {
+        let reading = draft.situation.observed.migration
+        guard let survey = reading?.value else {
+            return draft.block(
+                code: .migrationUnreachable, "cluster",
+                seen: "its database could not be read: \(reading?.reason ?? "it was not asked")",
+                expected: "a leader that has the database",
+                remedy:
+                    "Run matriarch apply if the database is new, and matriarch status otherwise."
+            )
+        }
+        let stage = MigrationStage(draft: draft, request: goal.request, survey: survey)
+        if let error = survey.sourceError {
+            return draft.block(
+                code: .migrationUnreachable, "source", seen: error,
+                expected: "a source that the leader's server can connect to",
+                remedy: "Check the connection string, and the source's firewall and pg_hba.conf."
+                    + (goal.aim == .finished ? " If the source is gone, pass --skip-source." : ""))
+        }
+        switch goal.aim {
+        case .following: stage.follow()
+        case .analyzed: stage.analyze()
+        case .verified(let since): stage.verify(since: since)
+        case .cutOver: stage.cutOver()
+        case .rolledBack: stage.rollBack()
+        case .finished: stage.finish()
+        }
+    }
+
+    // MARK: - Start
+
+    private func follow() {
+        guard let source = survey.source else { return }
+        let preflight = MigrationPreflight(draft: draft, survey: survey, source: source)
+        refuseUnapplied()
+        if survey.state == nil {
+            preflight.checkStart()
+        } else if let (state, replication) = running() {
+            guard state.writer == .source else {
+                return block(
+                    "the cutover has taken place", expected: "a source that accepts writes",
+                    remedy: "Run matriarch migrate finish, or matriarch migrate rollback.")
+            }
+            preflight.checkSourceData()
+            refuseSchemaChanges(replication)
+            if state.isFollowing == true { refuseLostSlot(replication) }
+        }
+        guard draft.blockers.isEmpty else { return }
+        record()
+        if survey.state == nil {
+            add(
+                .load,
+                because:
+                    "the source has \(plural(source.tables, "table")) with \(ByteCount(max(source.bytes, 0)).rounded)"
+            )
+        }
+        prepareSource(source)
+    }
+
+    private func prepareSource(_ source: MigrationSurvey.Source) {
+        let isNew = survey.state?.isFollowing != true
+        if isNew, situation.desired.postgres.catalog.sharedDatabases.contains(database) {
+            _ = CatalogStage(draft).add(
+                "migrate-privileges", GiveDatabase(name: database, isNew: false),
+                [.topology("the new tables get the declared read and write privileges")],
+                after: last)
+        }
+        if !source.keyless.isEmpty {
+            add(
+                .identify,
+                because:
+                    "a published table without a key refuses UPDATE and DELETE: \(source.keyless.shortList)",
+                hazards: [.replicaIdentity])
+        }
+        if let pending = survey.logins?.pending, !pending.isEmpty {
+            add(
+                .shareLogins,
+                because:
+                    "the pooler can then log in at the source as \(pending.shortList); no password changes"
+            )
+        }
+        let differing = survey.state?.proof?.differing ?? []
+        if !differing.isEmpty {
+            add(.recopy, because: "they are copied again: \(differing.shortList)", .dataLoss)
+        }
+        let unfollowed = survey.replication?.unfollowed ?? []
+        guard isNew || !differing.isEmpty || !unfollowed.isEmpty else { return settle() }
+        add(.publish, because: "the triggers let the proof and the cutover stop writes")
+        add(
+            .subscribe,
+            because: isNew && situation.desired.pooler != nil
+                ? "from now on, the pooler sends clients of \(database) to the source"
+                : "the cluster copies the rows, and then follows the changes")
+    }
+
+    private func record() {
+        let record = MigrationRecord(database: database)
+        for node in Set(situation.topology.members.map(\.node)).sorted()
+        where situation.node(node) != nil && situation.observed.migrationRecords[node] != record {
+            draft.add(
+                "migration-begun:\(node)", .task(RecordMigration(record: record, node: node)),
+                because: [
+                    .topology("apply keeps the migration block from being removed too early")
+                ],
+                after: last, done: .commandSucceeded, limit: .seconds(60))
+        }
+    }
+
+    private func analyze() {
+        guard let (state, replication) = running(), state.isAnalyzed != true else { return }
+        refuseIncompleteCopy(state, replication)
+        add(.analyze, because: "replication copies neither statistics nor materialized views")
+    }
+
+    // MARK: - Proof and switches
+
+    private func verify(since: String?) {
+        guard let (state, replication) = running(), state.proof == nil || state.proof?.id == since
+        else { return }
+        refuseIncompleteCopy(state, replication)
+        refuseLostSlot(replication)
+        guard draft.blockers.isEmpty else { return }
+        settle()
+        add(.prove, because: "writers wait for a moment, while both sides take a snapshot")
+    }
+
+    private func cutOver() {
+        guard let (state, replication) = running(), let source = survey.source else { return }
+        guard state.writer == .source else { return settle() }
+        _ = draft.isEverythingSeen([situation.desired.name], before: "a cutover")
+        refuseUnapplied()
+        MigrationPreflight(draft: draft, survey: survey, source: source).checkSourceData()
+        refuseSchemaChanges(replication)
+        refuseLostSlot(replication)
+        refuseIncompleteCopy(state, replication)
+        if !replication.unfollowed.isEmpty || state.isAnalyzed != true, draft.blockers.isEmpty {
+            block(
+                replication.unfollowed.isEmpty
+                    ? "the copy has no statistics yet"
+                    : "these tables are not replicated: \(replication.unfollowed.shortList)",
+                expected: "a complete copy", remedy: "Run matriarch migrate start again.")
+        }
+        refuseUnproven(state)
+        guard draft.blockers.isEmpty else { return }
+        settle()
+        let obstacle = obstacleToRollback(source)
+        if obstacle == nil {
+            add(.prepareRollback, because: "the source follows the cluster after the cutover")
+        }
+        add(.prepareSwitch, because: "clients then wait only for the last few changes")
+        add(
+            .cutover,
+            because: obstacle ?? "every row was verified", .writePause,
+            hazards: obstacle == nil ? [] : [.noRollback], keepsRollback: obstacle == nil)
+    }
+
+    private func obstacleToRollback(_ source: MigrationSurvey.Source) -> String? {
+        if !source.canSubscribe {
+            return "the source's role cannot create a subscription; see migration.sourceAdmin"
+        }
+        if survey.cluster.walLevel != "logical" { return "the cluster's wal_level is not logical" }
+        if !request.hasClusterAddress { return "the source needs HAProxy to reach the leader" }
+        return situation.accepted.contains(.noRollback)
+            ? "the source does not follow the cluster, as requested" : nil
+    }
+
+    private func rollBack() {
+        guard let (state, replication) = running() else { return }
+        guard state.writer == .cluster else { return settle() }
+        let isBroken = replication.slot?.isActive != true || !replication.schemaChanges.isEmpty
+        if replication.slot == nil || isBroken && situation.accepted.contains(.dataLoss) {
+            return add(
+                .abandon,
+                because:
+                    "the source does not follow the cluster, so it lacks writes since the cutover",
+                .dataLoss)
+        }
+        refuseSchemaChanges(replication)
+        guard draft.blockers.isEmpty else { return }
+        settle()
+        add(.prepareSwitch, because: "clients then wait only for the last few changes")
+        if state.proof?.problems.isEmpty == false {
+            return add(.rollback, because: survey.proofText, .dataLoss)
+        }
+        add(.rollback, because: "the source has followed the writes since the cutover", .writePause)
+    }
+
+    private func settle() {
+        guard survey.replication?.isSettled == false else { return }
+        add(.settle, because: "an earlier step was interrupted, or the pooler's route has changed")
+    }
+
+    // MARK: - Finish
+
+    private func finish() {
+        if let state = survey.state {
+            if state.isFollowing == true { settle() }
+            add(
+                .finish,
+                because: state.writer == .cluster
+                    ? "the source stays read-only, and a rollback is no longer possible"
+                    : "the migration is abandoned, and the cluster's copy stays read-only")
+            if request.skipsSource {
+                draft.advise(
+                    code: .migrationLimits,
+                    "the source is not changed. If it still exists, clean it up as docs/migrate.md"
+                        + " describes, or its replication slot fills its disk")
+            }
+            if state.writer == .source, situation.desired.pooler != nil {
+                draft.advise(
+                    code: .migrationLimits,
+                    "the pooler sends clients of \(database) to the source until you remove the"
+                        + " migration block and apply")
+            }
+        }
+        for node in situation.observed.migrationRecords.keys.sorted() {
+            draft.add(
+                "migration-finished:\(node)",
+                .files(.remove, [MigrationRecord.note.path], on: node),
+                because: [.topology("the migration is finished")], after: last,
+                done: .commandSucceeded, limit: .seconds(60))
+        }
+    }
+
+    private func add(
+        _ verb: MigrationStep.Verb, because cause: String, _ disruption: Disruption = .none,
+        hazards: Set<Hazard> = [], keepsRollback: Bool = false
+    ) {
+        let step = MigrationStep(verb: verb, request: request, keepsRollback: keepsRollback)
+        draft.add(
+            "migrate-\(verb.rawValue)", .task(step), because: [.topology(cause)], after: last,
+            guards: [.clusterSettled], done: .commandSucceeded, limit: MigrationStep.limit,
+            disruption: disruption, hazards: hazards)
+    }
+}
+
+// MARK: - Blockers
+
+extension MigrationStage {
+    /// The migration that is in progress. Blocks the plan if there is none.
+    private func running() -> (MigrationSurvey.State, MigrationSurvey.Replication)? {
+        if let state = survey.state, let replication = survey.replication {
+            return (state, replication)
+        }
+        block(
+            survey.state == nil ? "none is in progress" : "its removal was interrupted",
+            expected: "a migration in progress",
+            remedy: "Run matriarch migrate \(survey.state == nil ? "start" : "finish").")
+        return nil
+    }
+
+    /// Patroni has to leave the rollback's slot alone, and every pooler has to follow the route.
+    private func refuseUnapplied() {
+        let ignored = situation.observed.configuration?.value?["ignore_slots"]?.array ?? []
+        let poolers = (situation.desired.pooler?.nodes ?? []).compactMap { situation.node($0) }
+        guard
+            !ignored.contains(Migration.rollbackSlot)
+                || poolers.contains(where: { $0.files[PoolerRoute.path] == nil })
+        else { return }
+        block(
+            "the migration block has not been applied",
+            expected: "a cluster that is prepared for it",
+            remedy: "Run matriarch apply first.")
+    }
+
+    private func refuseSchemaChanges(_ replication: MigrationSurvey.Replication) {
+        for change in replication.schemaChanges.prefix(20) {
+            draft.block(
+                code: .migrationSchemaChanged, "migration", seen: change,
+                expected: "the same tables and columns on both sides",
+                remedy: "Make the same change on the other side, because replication skips DDL.")
+        }
+    }
+
+    private func refuseLostSlot(_ replication: MigrationSurvey.Replication) {
+        guard replication.slot == nil else { return }
+        block(
+            "the replication slot does not exist, so changes are missing",
+            expected: "a slot that has kept every change",
+            remedy: "Run matriarch migrate finish. Before a cutover, then start again.")
+    }
+
+    private func refuseIncompleteCopy(
+        _ state: MigrationSurvey.State, _ replication: MigrationSurvey.Replication
+    ) {
+        guard state.isFollowing != true || replication.copying > 0 else { return }
+        block(
+            "the initial copy is not complete", expected: "a complete copy",
+            remedy: "Run matriarch migrate start, which resumes and waits for it.")
+    }
+
+    private func refuseUnproven(_ state: MigrationSurvey.State) {
+        guard !survey.isProven else { return }
+        draft.block(
+            code: .migrationUnproven, "migration", seen: survey.proofText,
+            expected: "a passing proof", remedy: "Run matriarch migrate verify.")
+    }
+
+    private func block(_ seen: String, expected: String, remedy: String) {
+        draft.block(
+            code: .migrationStage, "migration", seen: seen, expected: expected, remedy: remedy)
+    }
+}

@@ -1,0 +1,145 @@
+import FoundationEssentials
+
+/// What migration_survey.py reports about both databases of a migration.
+package struct MigrationSurvey: Equatable, Sendable, Codable {
+    enum Side: String, Sendable, Codable { case source, cluster }
+
+    struct Cluster: Equatable, Sendable, Codable {
+        var version: Int
+        var walLevel: String
+        var locale: String
+        var timeline: Int
+        /// The fence of an earlier migration.
+        var hasLeftovers: Bool
+        /// Relations in the schemas that the source has too. Read only before the schema is loaded.
+        var tables: [String]
+        /// Roles that `migration.roles` maps to, and that do not exist.
+        var missingRoles: [String]
+    }
+
+    struct Source: Equatable, Sendable, Codable {
+        var version: Int
+        var walLevel: String
+        var locale: String
+        var isStandby: Bool
+        var usesTLS: Bool
+        var isPatroni: Bool
+        /// The smaller of the numbers of free replication slots and free WAL senders.
+        var freeSlots: Int
+        var canReplicate: Bool
+        var canCreate: Bool
+        var canSubscribe: Bool
+        var hasMigration: Bool
+        var tables: Int
+        var bytes: Int64
+        var notOwned: [String]
+        var keyless: [String]
+        /// Tables without a key that have a column without an equality operator.
+        var incomparable: [String]
+        var rowSecurity: [String]
+        var unlogged: [String]
+        var largeObjects: Int
+        var materializedViews: [String]
+        var foreignTables: [String]
+        var eventTriggers: [String]
+        var extensionTables: [String]
+        var subscriptions: [String]
+        /// Those of `ALTER DATABASE … SET`.
+        var settings: [String]
+        var missingExtensions: [String]
+        var movedExtensions: [String]
+        var unknownRoles: [String]
+        var unknownExclusions: [String]
+    }
+
+    /// The declared roles, by whether the pooler can log them in at the source.
+    struct Logins: Equatable, Sendable, Codable {
+        var shared: [String]
+        var pending: [String]
+        var refused: [String]
+    }
+
+    /// What the cluster's database has recorded.
+    struct State: Equatable, Sendable, Codable {
+        var writer: Side
+        var isFollowing: Bool?
+        var isAnalyzed: Bool?
+        var isFinishing: Bool?
+        var proof: Proof?
+    }
+
+    struct Proof: Equatable, Sendable, Codable {
+        var id: String
+        var timeline: Int
+        var finishedAt: Int64
+        var tables: Int
+        var rows: Int64
+        var differing: [String]
+        var problems: [String]
+    }
+
+    /// From the writer to the follower.
+    struct Replication: Equatable, Sendable, Codable {
+        struct Slot: Equatable, Sendable, Codable {
+            var isActive: Bool
+            var lagBytes: Int64
+            var retainedBytes: Int64
+        }
+
+        /// Whether the fences, the poolers' route and the subscriptions agree with the recorded writer.
+        var isSettled: Bool
+        /// Whether the writer refuses writes, because a switch was interrupted.
+        var isFenced: Bool
+        var hasSubscription: Bool
+        var slot: Slot?
+        var schemaChanges: [String]
+        var unfollowed: [String]
+        /// How many tables are still being copied.
+        var copying: Int
+        var error: String?
+    }
+
+    var cluster: Cluster
+    /// `nil` if there is a `sourceError`, or the source was not asked.
+    var source: Source?
+    var sourceError: String?
+    var logins: Logins?
+    /// `nil` before the schema is loaded, and after `finish`.
+    var state: State?
+    var replication: Replication?
+
+    package var proofID: String? { state?.proof?.id }
+    /// Whether the last proof found no difference, and the leader has not changed since.
+    package var isProven: Bool {
+        state?.proof.map { $0.problems.isEmpty && $0.timeline == cluster.timeline } ?? false
+    }
+}
+
+extension MigrationSurvey {
+    package init(output: [UInt8]) throws(AnswerProblem) {
+        guard output.count < 1 << 24,
+            let survey = try? JSONDecoder().decode(Self.self, from: Data(output))
+        else {
+            throw AnswerProblem(
+                asked: "the state of the migration", saw: output, expected: "one JSON object")
+        }
+        self = survey
+    }
+}
+
+extension Observer {
+    func askAboutMigration(_ request: MigrationRequest, _ observed: Observed) async -> Reading<
+        MigrationSurvey
+    > {
+        for (node, shown) in observed.nodes.compactMapValues(\.value) {
+            for container in members(on: node, shown)
+            where container.service == observed.leader?.service && container.state == .running {
+                return await nodes.ask(
+                    request.question("survey", in: container.id, on: node) {
+                        try MigrationSurvey(output: $0)
+                    })
+            }
+        }
+        return .unreachable("there is no leader")
+    }
+}

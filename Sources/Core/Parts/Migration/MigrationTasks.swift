@@ -1,0 +1,79 @@
+/// One action of the migration's program, on the leader.
+struct MigrationStep: Action.Task {
+    /// The raw values are the actions of migration_main.py.
+    enum Verb: String {
+        case load, identify, publish, subscribe, recopy, analyze, settle, prove, cutover, rollback
+        case abandon, finish
+        case shareLogins = "share_logins"
+        case prepareRollback = "prepare_rollback"
+        case prepareSwitch = "prepare_switch"
+    }
+
+    /// A proof, for example, reads the whole database.
+    static let limit = Duration.seconds(86_400)
+    var verb: Verb
+    var request: MigrationRequest
+    /// Whether a cutover makes the source follow the cluster.
+    var keepsRollback = false
+
+    private var words: Words {
+        switch verb {
+        case .load: Words(.add, "cluster", "load the source's schema")
+        case .identify: Words(.change, "source", "set REPLICA IDENTITY FULL")
+        case .shareLogins: Words(.change, "source", "store the cluster's SCRAM secrets")
+        case .publish: Words(.add, "source", "add a publication and a trigger for each table")
+        case .subscribe: Words(.add, "source", "add a replication slot, and start the copy")
+        case .recopy: Words(.remove, "cluster", "empty the tables that failed the proof")
+        case .analyze: Words(.change, "cluster", "refresh materialized views and statistics")
+        case .settle: Words(.change, "migration", "resume replication and routing")
+        case .prove: Words(.change, "migration", "compare every row")
+        case .prepareRollback: Words(.add, "source", "add a subscription to the cluster")
+        case .prepareSwitch: Words(.change, "migration", "catch up, and refresh materialized views")
+        case .cutover: Words(.change, "migration", "move writes from the source to the cluster")
+        case .rollback: Words(.change, "migration", "move writes from the cluster to the source")
+        case .abandon: Words(.change, "migration", "return to the source's older data")
+        case .finish: Words(.remove, "migration", "remove slots, publications and subscriptions")
+        }
+    }
+
+    var json: JSONValue { .term("migration", verb: verb.rawValue) }
+
+    func traits(in topology: Topology) -> Traits {
+        Traits(reads: topology.everywhere.union([.patroni]), words: words)
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let place = try facts.seen(try facts.leader())
+        let script = try request.script(
+            verb.rawValue, keepsRollback: keepsRollback, in: place.container.id, limit: Self.limit)
+        return [.command(Command(words.phrase, script), on: place.node)]
+    }
+}
+
+extension Action {
+    /// Whether it moves writes to the other side of a migration.
+    var switchesMigration: Bool {
+        [.cutover, .rollback, .abandon].contains((task as? MigrationStep)?.verb)
+    }
+}
+
+/// Writes the record of a migration on one server.
+struct RecordMigration: Action.Task {
+    var record: MigrationRecord
+    var node: NodeName
+
+    var json: JSONValue {
+        .term("migration", verb: "record", node: node, ["name": .string(record.database)])
+    }
+
+    func traits(in _: Topology) -> Traits {
+        Traits(words: Words(preparing: node, "record that the migration has begun"))
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        [
+            .command(
+                try .writeFiles([MigrationRecord.note.file(record)], in: facts.project), on: node)
+        ]
+    }
+}

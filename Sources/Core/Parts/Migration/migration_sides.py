@@ -1,0 +1,383 @@
+"""The two databases of a migration, and what Matriarch keeps in them. docs/decisions/0033 explains the design.
+
+At any time, one side is the writer and the other is the follower. Both have the same objects: a write fence, a marker
+table, a publication and a subscription. So a cutover and a rollback are one operation in two directions.
+"""
+
+import hashlib
+import json
+import re
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from functools import cached_property
+from typing import Any
+
+import psycopg2  # type: ignore[import-untyped]
+import psycopg2.errors  # type: ignore[import-untyped]
+import psycopg2.extensions  # type: ignore[import-untyped]
+
+# The name of the schema, the triggers, the publications, the subscriptions and the replication role.
+NAME = "matriarch_migration"
+MARKER = f"{NAME}.marker"
+# Migration.swift makes Patroni ignore this slot.
+ROLLBACK_SLOT = "matriarch_rollback"
+# The advisory lock that one changing program holds in the cluster's database. pooler_route.sh waits for it.
+LOCK = "1296127058, 73"
+OPEN, CLOSED = 1, 2
+SPILO_EXTENSIONS = ["plpgsql", "pg_stat_statements", "pg_stat_kcache", "set_user", "pg_auth_mon"]
+
+# Values have the same text on both sides, and row security raises an error instead of hiding rows.
+SESSION = """
+set search_path = pg_catalog, pg_temp; set role = none; set row_security = off; set statement_timeout = 0;
+set idle_in_transaction_session_timeout = 0; set default_transaction_read_only = off; set jit = off;
+set default_transaction_isolation = 'read committed'; set synchronous_commit = on; set timezone = 'UTC';
+set datestyle = 'ISO, YMD'; set intervalstyle = postgres; set extra_float_digits = 3; set bytea_output = hex;
+set lc_monetary = 'C'; set standard_conforming_strings = on;
+select set_config(name, '0', false) from pg_settings where name in ('idle_session_timeout', 'transaction_timeout')
+"""
+# Some statements contain passwords.
+SUPERUSER_SESSION = """
+set log_statement = none; set log_min_duration_statement = -1; set log_min_error_statement = panic;
+set pg_stat_statements.track_utility = off
+"""
+
+# A statement that writes holds a weak lock on `gate` until its transaction ends, so an exclusive lock on that one
+# table waits for all writers. The state is a sequence, because every snapshot sees a sequence's latest value.
+OBJECTS = f"""
+create schema {NAME};
+create table {NAME}.gate ();
+create sequence {NAME}.fence;
+create table {MARKER} (id int primary key, value text);
+insert into {MARKER} values (1, '');
+create function {NAME}.check_fence() returns trigger language plpgsql security definer
+set search_path = pg_catalog, pg_temp as $$ begin
+    lock table {NAME}.gate in row share mode;
+    if (select last_value from {NAME}.fence) = {CLOSED} then
+        raise read_only_sql_transaction using message = 'writes to this database are disabled by matriarch migrate',
+            hint = 'Connect to the other database of the migration.';
+    end if;
+    return null;
+end $$;
+-- Backups that other roles take must keep working.
+grant usage on schema {NAME} to public;
+grant select on {NAME}.gate, {NAME}.fence, {MARKER} to public;
+drop publication if exists {NAME};
+create publication {NAME};
+"""
+
+# The schemas of PostgreSQL, Spilo and Matriarch are not user data. Applications may have a `user_management` too.
+SCHEMAS = f"""
+select nspname from pg_namespace n
+where nspname !~ '^(pg_.*|information_schema|metric_helpers|zmon_utils|matriarch|matriarch_pooler|{NAME})$'
+    and (nspname <> 'user_management' or exists (select from pg_class where relnamespace = n.oid))
+    and not exists (select from pg_depend where (classid, objid, deptype) = ('pg_namespace'::regclass, n.oid, 'e'))
+"""
+RELATIONS = """
+select c.*, format('%%I.%%I', nspname, relname) as name from pg_class c join pg_namespace n on n.oid = relnamespace
+where nspname = any (%(schemas)s) and relkind in ('r', 'p', 'S', 'm', 'f')
+    and not exists (select from pg_depend where (classid, objid, deptype) = ('pg_class'::regclass, c.oid, 'e'))
+    and (current_database() <> 'postgres' or relname !~ '^(postgres_log|failed_authentication)[_0-9]*$')
+    and (relkind = 'p' or nspname || '.' || relname <> all (%(excluded)s))
+"""
+
+
+class Failure(Exception):
+    """An error with a message for the user."""
+
+
+def quote(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+def reason(error: BaseException) -> str:
+    """The primary message only, because the details can quote rows and statements."""
+    return " ".join((getattr(getattr(error, "diag", None), "message_primary", None) or str(error)).split())
+
+
+def wait_until(is_done: Callable[[], object], seconds: float, interval: float = 0.005) -> bool:
+    deadline = time.monotonic() + seconds
+    while not is_done():
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(interval)
+    return True
+
+
+def parse_address(text: str) -> dict[str, str]:
+    """libpq's parameters, with defaults that notice a dead server within a minute."""
+    try:
+        given = psycopg2.extensions.parse_dsn(text.strip())
+    except psycopg2.Error:
+        # libpq's message can quote the password.
+        raise Failure("the secret is not a connection string such as postgresql://user:password@host/database. "
+                      "Percent-encode special characters in the password") from None
+    if not (given.get("host") or given.get("hostaddr")) or not given.get("user") or not given.get("dbname"):
+        raise Failure("the connection string must name a host, a user and a database")
+    return {"connect_timeout": "10", "keepalives_idle": "20", "keepalives_interval": "10", "keepalives_count": "3",
+            "tcp_user_timeout": "60000", **given}
+
+
+class Side:
+    """One connection to the source or to the cluster."""
+
+    def __init__(self, migration: "Migration", name: str, address: dict[str, str]) -> None:
+        self.migration, self.name, self.address = migration, name, address
+        self.connection = psycopg2.connect(**{**address, "application_name": "matriarch", "client_encoding": "UTF8"})
+        self.connection.autocommit = True
+        self.run(SESSION)
+        self.is_superuser = self.connection.get_parameter_status("is_superuser") == "on"
+        if self.is_superuser:
+            self.run(SUPERUSER_SESSION)
+        self.version: int = self.connection.server_version // 10000
+
+    def another(self) -> "Side":
+        return Side(self.migration, self.name, self.address)
+
+    def rows(self, statement: str, parameters: Any = None) -> list[Any]:
+        with self.connection.cursor() as cursor:
+            cursor.execute(statement, parameters)
+            return list(cursor.fetchall()) if cursor.description else []
+
+    def run(self, statement: str, *parameters: Any) -> None:
+        self.rows(statement, parameters or None)
+
+    def column(self, statement: str, *parameters: Any) -> list[Any]:
+        return [row[0] for row in self.rows(statement, parameters or None)]
+
+    def value(self, statement: str, *parameters: Any) -> Any:
+        """The first value, or None without rows."""
+        return next(iter(self.column(statement, *parameters)), None)
+
+    @contextmanager
+    def transaction(self) -> Iterator[None]:
+        self.run("begin")
+        try:
+            yield
+        except BaseException:
+            if not self.connection.closed:
+                self.run("rollback")
+            raise
+        self.run("commit")
+
+    def change_table(self, statement: str) -> None:
+        """Runs DDL that locks one table. Clients queue behind that lock, so each attempt is short. It is longer than
+        the default deadlock_timeout, after which autovacuum gives way."""
+        for _ in range(10):
+            try:
+                return self.run(f"set local lock_timeout = '1500ms'; {statement}")
+            except (psycopg2.errors.LockNotAvailable, psycopg2.errors.DeadlockDetected):
+                time.sleep(1.5)
+        raise Failure(f"long transactions in the {self.name} prevent this statement: {statement}")
+
+    @cached_property
+    def schemas(self) -> list[str]:
+        """The schemas that are migrated. The cluster can have others of its own, such as Supabase's."""
+        others = self.migration.request["excludeSchemas"]
+        if self.name == "cluster":
+            others = others + self.migration.state.get("ownSchemas", [])
+        return [name for name in self.column(SCHEMAS) if name not in others]
+
+    def relations(self, condition: str, columns: str = "name", *, with_excluded: bool = False) -> list[Any]:
+        """Rows about the migrated relations, always from the catalog and never from the publication."""
+        excluded = [] if with_excluded else self.migration.request["excludeTableData"]
+        return self.rows(f'select {columns} from ({RELATIONS}) r where {condition} order by name collate "C"',
+                         {"schemas": self.schemas, "excluded": excluded})
+
+    def names(self, condition: str) -> list[str]:
+        return [row[0] for row in self.relations(condition)]
+
+    def tables(self) -> dict[str, dict[str, str]]:
+        """The tables that hold rows, with the type of each column."""
+        columns = """(select json_object_agg(attname, format_type(atttypid, atttypmod)) from pg_attribute
+            where attrelid = r.oid and attnum > 0 and not attisdropped)"""
+        return {name: types or {} for name, types in self.relations("relkind = 'r'", f"name, {columns}")}
+
+    def keyless(self) -> dict[str, str]:
+        """The tables that would refuse UPDATE and DELETE once they are published, with their replica identity."""
+        return dict(self.relations(
+            """relkind = 'r' and relreplident <> 'f' and not exists (select from pg_index where indrelid = r.oid
+            and indimmediate and (relreplident = 'd' and indisprimary or relreplident = 'i' and indisreplident))""",
+            "name, relreplident"))
+
+    def unfenced(self) -> list[str]:
+        return self.names(f"""relkind in ('r', 'p') and not exists (
+            select from pg_trigger where (tgrelid, tgname, tgenabled) = (r.oid, '{NAME}', 'O'))""")
+
+    def unpublished(self) -> list[str]:
+        return self.names(f"""relkind = 'r' and r.oid not in (select prrelid from pg_publication_rel
+            join pg_publication p on p.oid = prpubid where pubname = '{NAME}')""")
+
+    @property
+    def fence(self) -> int | None:
+        """OPEN or CLOSED; None if this database takes part in no migration."""
+        if not self.value(f"select to_regnamespace('{NAME}') is not null"):
+            return None
+        return int(self.value(f"select last_value from {NAME}.fence"))
+
+    def set_fence(self, state: int) -> None:
+        self.run(f"select setval('{NAME}.fence', %s)", state)
+
+    def add_triggers(self) -> None:
+        for table in self.unfenced():
+            self.change_table(
+                f"drop trigger if exists {NAME} on {table}; create trigger {NAME} before insert or update or delete"
+                f" or truncate on {table} for each statement execute function {NAME}.check_fence()")
+
+    @cached_property
+    def slot(self) -> str:
+        """The slot that this side has while it is the writer. Slot names are shared by all databases of a server."""
+        if self.name == "cluster":
+            return ROLLBACK_SLOT
+        return f"{NAME}_{self.value('select oid from pg_database where datname = current_database()')}"
+
+    @property
+    def has_slot(self) -> bool:
+        """A slot is invalidated, and has no restart_lsn, once it exceeds max_slot_wal_keep_size."""
+        return bool(self.value("select restart_lsn is not null from pg_replication_slots where slot_name = %s", self.slot))
+
+    def create_slot(self, seconds: float) -> None:
+        """Creating a slot waits for all transactions of the server that have written."""
+        self.drop_slots(self.slot)
+        try:
+            self.run("set local statement_timeout = %s; select pg_create_logical_replication_slot(%s, 'pgoutput')",
+                     int(seconds * 1000), self.slot)
+        except psycopg2.errors.QueryCanceled:
+            raise Failure(f"an open transaction on the {self.name}'s server kept the replication slot from being"
+                          f" created within {seconds} s. End that transaction, and try again") from None
+
+    def drop_slots(self, pattern: str) -> None:
+        """Waits for the subscriber of each slot to disconnect, and ends the connection of one that does not."""
+        slots = "from pg_replication_slots where slot_name ~ %s and database = current_database()"
+
+        def is_dropped() -> bool:
+            try:
+                self.run(f"select pg_drop_replication_slot(slot_name) {slots}", f"^({pattern})$")
+            except psycopg2.errors.ObjectInUse:
+                return False
+            return True
+
+        if not wait_until(is_dropped, 5, 0.02):
+            self.run(f"select pg_terminate_backend(active_pid) {slots}", f"^({pattern})$")
+            if not wait_until(is_dropped, 10, 0.1):
+                raise Failure(f"the replication slot {pattern} in the {self.name} is still in use")
+
+    def subscription(self, column: str) -> Any:
+        """A column of this database's subscription; None without one."""
+        return self.value(f"""select {column} from pg_subscription where subname = '{NAME}'
+            and subdbid = (select oid from pg_database where datname = current_database())""")
+
+    def subscribed(self) -> dict[str, bool]:
+        """For each table of the subscription, whether its initial copy is complete."""
+        return dict(self.rows(
+            "select srrelid::regclass::text, srsubstate in ('r', 's') from pg_subscription_rel where srsubid = %s",
+            [self.subscription("oid")]))
+
+
+class Migration:
+    """The request from Matriarch, the connections, and the state that the cluster's database keeps."""
+
+    def __init__(self, request: dict[str, Any]) -> None:
+        self.request = request
+        self.cluster = Side(self, "cluster", {**request["local"], "dbname": request["database"]})
+        if self.cluster.value("select pg_is_in_recovery()"):
+            raise Failure("this member is no longer the leader")
+        self.state: dict[str, Any] = {}
+        self.read_state()
+
+    def read_state(self) -> None:
+        owner = self.cluster.value(
+            f"select rolsuper from pg_namespace join pg_roles r on r.oid = nspowner where nspname = '{NAME}'")
+        if owner is False:
+            raise Failure(f"a role that is not a superuser owns the schema {NAME} in the cluster. Rename that schema")
+        has_state = owner and self.cluster.value(f"select to_regclass('{NAME}.state') is not null")
+        self.state = self.cluster.value(f"select value from {NAME}.state") if has_state else {}
+
+    def save(self, **fields: Any) -> None:
+        self.cluster.run(f"update {NAME}.state set value = value || %s::jsonb", json.dumps(fields))
+        self.state.update(fields)
+
+    @cached_property
+    def source(self) -> Side:
+        return self.connect_to_source(self.request["source"])
+
+    @cached_property
+    def source_admin(self) -> Side:
+        """The connection that manages the source's subscription."""
+        if not self.request.get("sourceAdmin"):
+            return self.source
+        admin = self.connect_to_source(self.request["sourceAdmin"])
+        if identity(admin) != identity(self.source):
+            raise Failure("migration.sourceAdmin names another database than migration.source")
+        return admin
+
+    def connect_to_source(self, text: str) -> Side:
+        side = Side(self, "source", parse_address(text))
+        if identity(side) == identity(self.cluster):
+            raise Failure("the source is the cluster's own database")
+        if self.state and identity(side) != self.state["source"]:
+            raise Failure("the secret names another database than the one that this migration was started with")
+        return side
+
+    @property
+    def writer(self) -> Side:
+        return self.cluster if self.state["writer"] == "cluster" else self.source
+
+    @property
+    def follower(self) -> Side:
+        return self.source if self.state["writer"] == "cluster" else self.cluster
+
+    def admin(self, side: Side) -> Side:
+        return self.source_admin if side.name == "source" else side
+
+    @property
+    def timeline(self) -> int:
+        """A failover can lose changes that the source's slot has already passed, so a proof is about one timeline."""
+        return int(self.cluster.value("select left(pg_walfile_name(pg_current_wal_lsn()), 8)"), 16)
+
+    def schema_digest(self) -> str:
+        """A proof says nothing about a column that is added later, whose default can differ between the sides."""
+        return hashlib.sha256(json.dumps(self.writer.tables(), sort_keys=True).encode()).hexdigest()
+
+    def schema_changes(self) -> list[str]:
+        """How the writer's tables differ from the follower's. Logical replication does not carry DDL."""
+        writer, follower = self.writer, self.follower
+        written, followed = writer.tables(), follower.tables()
+        changes = []
+        for table, columns in written.items():
+            if table not in followed:
+                changes.append(f"the table {table} is missing in the {follower.name}")
+                continue
+            for name in sorted({*columns, *followed[table]}):
+                new, old = columns.get(name), followed[table].get(name)
+                if new != old:
+                    changes.append(f"the column {table}.{name} is {new or 'missing'} in the {writer.name}"
+                                   f" and {old or 'missing'} in the {follower.name}")
+        changes += [f"the table {table} is missing in the {writer.name}" for table in followed if table not in written]
+        sequences = set(follower.names("relkind = 'S'"))
+        return changes + [f"the sequence {name} is missing in the {follower.name}"
+                          for name in writer.names("relkind = 'S'") if name not in sequences]
+
+    def unfollowed(self) -> list[str]:
+        """The writer's tables whose changes would not arrive, or whose writes would not be fenced."""
+        writer, subscribed = self.writer, self.follower.subscribed()
+        missing = [table for table in writer.names("relkind = 'r'") if table not in subscribed]
+        return sorted({*missing, *writer.unpublished(), *writer.unfenced()})
+
+    def last_error(self) -> str | None:
+        """The newest error of the cluster's replication workers in the last half minute, from Spilo's CSV log."""
+        path = self.cluster.value("select pg_current_logfile('csvlog')")
+        if not path:
+            return None
+        tail = bytes(self.cluster.value(
+            "select pg_read_binary_file(%s, greatest((pg_stat_file(%s)).size - 262144, 0), 262144)", path, path))
+        errors = re.findall(
+            r'^([^,\n]+),[^\n]*?,ERROR,\w{5},"((?:[^"]|"")*)",(?:[^"\n]|"[^"]*")*?"logical replication \w* ?worker"',
+            tail.decode(errors="replace"), re.MULTILINE)
+        if errors and self.cluster.value("select %s::timestamptz > now() - interval '30 s'", errors[-1][0]):
+            return " ".join(errors[-1][1].replace('""', '"').split())[:500]
+        return None
+
+
+def identity(side: Side) -> str:
+    return str(side.value("select system_identifier || '/' || current_database() from pg_control_system()"))

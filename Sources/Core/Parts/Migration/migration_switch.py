@@ -1,0 +1,207 @@
+"""The proof, the cutover and the rollback: the actions that briefly stop all writes."""
+
+import secrets
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+
+import psycopg2.errors  # type: ignore[import-untyped]
+import psycopg2.extensions  # type: ignore[import-untyped]
+from migration_copy import drop_role, drop_subscription, publish_tables, refresh_views, settle
+from migration_sides import CLOSED, MARKER, NAME, Failure, Migration, Side, quote, reason, wait_until
+
+# In seconds: how long writers wait for each other to finish, for the last change to arrive, and for the new slot.
+# Their sum is less than the time for which a pooler waits for the outcome (pooler_route.sh).
+DRAIN, ARRIVAL, SLOT = 2, 3, 2
+
+
+def send_marker(migration: Migration, seconds: float) -> bool:
+    """Whether a change that is committed now reaches the follower in time. All earlier changes precede it."""
+    value = secrets.token_hex(8)
+    migration.writer.run(f"update {MARKER} set value = %s", value)
+    return wait_until(lambda: migration.follower.value(f"select value from {MARKER}") == value, seconds)
+
+
+def catch_up(migration: Migration) -> None:
+    """Waits until the lag is so small that writers need not wait long."""
+    deadline = time.monotonic() + 60
+    while (began := time.monotonic()) < deadline:
+        if send_marker(migration, deadline - began) and time.monotonic() - began < 0.5:
+            return
+    cause = "; ".join(migration.schema_changes()[:5]) or migration.last_error()
+    raise Failure(f"the {migration.follower.name} did not catch up with the {migration.writer.name} within 60 s"
+                  + (f": {cause}" if cause else ". See matriarch migrate status"))
+
+
+@contextmanager
+def writes_stopped(side: Side) -> Iterator[None]:
+    """Waits for the transactions that have written, and makes further writers wait. Readers are not affected."""
+    gate = side.another()
+    with gate.transaction():
+        try:
+            gate.run(f"set local lock_timeout = '{DRAIN}s'; lock table {NAME}.gate in exclusive mode")
+        except (psycopg2.errors.LockNotAvailable, psycopg2.errors.DeadlockDetected):
+            raise Failure(f"a transaction that writes to the {side.name} did not end within {DRAIN} s."
+                          " Try again when no long transaction is running") from None
+        yield
+
+
+def await_last_change(migration: Migration) -> None:
+    if not send_marker(migration, ARRIVAL):
+        raise Failure(f"the last change did not reach the {migration.follower.name} within {ARRIVAL} s")
+
+
+def fingerprints(side: Side, tables: dict[str, dict[str, str]], as_bytes: bool) -> dict[str, tuple[int, int]]:
+    """The number of rows in each table, and the sum of a 64-bit hash of each row's text."""
+    result = {}
+    for table, columns in tables.items():
+        text = f"row({', '.join(map(quote, sorted(columns)))})::text"
+        if as_bytes:
+            text = f"encode(convert_to({text}, 'UTF8'), 'hex')"
+        [result[table]] = side.rows(f'select count(*), sum(hashtextextended({text} collate "C", 0)) from only {table}')
+    return result
+
+
+def prove(migration: Migration) -> None:
+    """Compares all tables at one common moment, and records the result."""
+    migration.save(proof=None)
+    timeline, schema = migration.timeline, migration.schema_digest()
+    sides = [migration.writer.another(), migration.follower.another()]
+    catch_up(migration)
+    with writes_stopped(migration.writer):
+        await_last_change(migration)
+        for side in sides:
+            side.run("begin isolation level repeatable read read only; select 1")
+    written, followed = (side.tables() for side in sides)
+    comparable = {table: columns for table, columns in written.items() if followed.get(table) == columns}
+    as_bytes = len({side.value("show server_encoding") for side in sides}) > 1
+    with ThreadPoolExecutor(2) as pool:
+        old, new = pool.map(lambda side: fingerprints(side, comparable, as_bytes), sides)
+    problems = {}
+    for table in written:
+        if table not in comparable:
+            problems[table] = f"{'has other columns' if table in followed else 'is missing'} in the {sides[1].name}"
+        elif old[table][0] != new[table][0]:
+            problems[table] = f"has {old[table][0]} rows in the {sides[0].name} and {new[table][0]} in the {sides[1].name}"
+        elif old[table] != new[table]:
+            problems[table] = "has the same number of rows on both sides, but their values differ"
+    migration.save(proof=dict(
+        id=secrets.token_hex(8), timeline=timeline, schema=schema, finishedAt=int(time.time()), tables=len(written),
+        rows=sum(count for count, _ in old.values()), differing=list(problems),
+        problems=[f"the table {table} {problem}" for table, problem in problems.items()]))
+
+
+def prepare_rollback(migration: Migration) -> None:
+    """Creates the source's subscription to the cluster, disabled. This proves that the source can reach the cluster."""
+    cluster, admin = migration.cluster, migration.source_admin
+    publish_tables(migration, cluster)
+    drop_subscription(admin)
+    password = secrets.token_hex(24)
+    drop_role(cluster)
+    cluster.run("set local password_encryption = 'scram-sha-256';"
+                f" create role {NAME} login replication bypassrls in role pg_read_all_data password %s", password)
+    cluster.run(f"grant connect on database {quote(migration.request['database'])} to {NAME}")
+    # The source does not have the cluster's CA. Channel binding makes the server prove that it knows the password.
+    address = psycopg2.extensions.make_dsn(
+        **migration.request["cluster"], dbname=migration.request["database"], user=NAME, password=password,
+        connect_timeout="5")
+    try:
+        admin.run(f"create subscription {NAME} connection %s publication {NAME} with"
+                  " (enabled = false, create_slot = false, copy_data = false, slot_name = %s)", address, cluster.slot)
+    except psycopg2.Error as error:
+        raise Failure(f"the source cannot subscribe to the cluster: {reason(error)}. Allow the source to connect to"
+                      " HAProxy (firewall.clients), or pass --accept no-rollback") from None
+
+
+def prepare_switch(migration: Migration) -> None:
+    """Does everything that takes long before clients are held."""
+    writer, follower = migration.writer, migration.follower
+    if writer.name == "cluster" and migration.unfollowed():
+        publish_tables(migration, writer)
+        migration.source_admin.run(f"alter subscription {NAME} refresh publication")
+        publish_tables(migration, follower)
+        if not wait_until(lambda: all(follower.subscribed().values()), 3600, 0.2):
+            raise Failure("the source has not copied the cluster's new tables within an hour")
+    catch_up(migration)
+    refresh_views(follower)
+    catch_up(migration)
+
+
+def copy_sequences(writer: Side, follower: Side) -> None:
+    names = writer.names("relkind = 'S'")
+    # A longer UNION would exceed the parser's stack.
+    for chunk in (names[start:start + 500] for start in range(0, len(names), 500)):
+        rows = writer.rows(" union all ".join(
+            f"select {index}, last_value, is_called from {name}" for index, name in enumerate(chunk)))
+        follower.run(
+            "select setval(n::regclass, v, c) from unnest(%s::text[], %s::bigint[], %s::boolean[]) s(n, v, c)",
+            [chunk[row[0]] for row in rows], [row[1] for row in rows], [row[2] for row in rows])
+
+
+def check_completeness(migration: Migration) -> None:
+    """What the marker does not prove: a change to a table that is not replicated would be left out silently."""
+    writer = migration.writer
+    problems = migration.schema_changes() + [f"the table {table} is not replicated" for table in migration.unfollowed()]
+    if not all(migration.follower.subscribed().values()):
+        problems.append("the initial copy is not complete")
+    if writer.value("select count(*) from pg_largeobject_metadata"):
+        problems.append(f"the {writer.name} has large objects, which are not replicated")
+    if problems:
+        raise Failure("; ".join(problems[:10]))
+
+
+def commit(migration: Migration, writer: str) -> None:
+    """Records the new writer. A replica that is promoted without this record would open the cluster again."""
+    migration.save(writer=writer, proof=None)
+    if writer == "source":
+        place = migration.cluster.value("select pg_current_wal_flush_lsn()")
+        wait_until(lambda: not migration.cluster.value(
+            """select count(*) from pg_stat_replication r join pg_stat_activity a using (pid)
+            where a.datname is null and flush_lsn < %s""", place), 1)
+
+
+def switch(migration: Migration, to: str, keeps_follower: bool) -> None:
+    """Makes the other side the writer. Recording the new writer is the commit: `settle` completes a switch that has
+    reached it, and reverts one that has not."""
+    writer, follower = migration.writer, migration.follower
+    if writer.name == to:
+        return settle(migration)
+    proof = migration.state.get("proof")
+    if to == "cluster" and (not proof or proof["problems"] or proof["timeline"] != migration.timeline
+                            or proof["schema"] != migration.schema_digest()):
+        raise Failure("there is no passing proof since the last leader change or schema change. Run matriarch migrate verify")
+    try:
+        with writes_stopped(writer):
+            await_last_change(migration)
+            check_completeness(migration)
+            copy_sequences(writer, follower)
+            if keeps_follower:
+                follower.create_slot(SLOT)
+            # Writers that wait at the gate fail only if the switch takes place.
+            writer.set_fence(CLOSED)
+        commit(migration, to)
+    except BaseException as error:
+        settle(migration)
+        if isinstance(error, Failure):
+            raise Failure(f"{error}. The {writer.name} still accepts writes") from None
+        raise
+    settle(migration)
+
+
+def cutover(migration: Migration) -> None:
+    switch(migration, "cluster", migration.request["keepsRollback"])
+
+
+def rollback(migration: Migration) -> None:
+    switch(migration, "source", True)
+
+
+def abandon(migration: Migration) -> None:
+    """Returns to the source without the writes that the cluster has accepted since the cutover."""
+    cluster = migration.cluster
+    cluster.add_triggers()
+    with writes_stopped(cluster):
+        cluster.set_fence(CLOSED)
+    commit(migration, "source")
+    settle(migration)

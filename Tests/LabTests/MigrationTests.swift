@@ -1,0 +1,172 @@
+import Foundation
+import Synchronization
+import TestProcesses
+import Testing
+
+extension LabTests {
+    /// Migrations from a plain PostgreSQL, whose role is no superuser, into the default cluster.
+    @Suite(.serialized, DefaultCluster.Scope()) struct MigrationTests {
+        private static let insert = "insert into orders (note) values ('probe')"
+
+        /// Starts a new source, empties the cluster's database, and returns the manifest with a `migration` block.
+        private func prepare(scale: Int) throws -> Manifest {
+            _ = try DefaultCluster.running()
+            try sourceServer("start", "\(scale)")
+            try DefaultCluster.command(
+                "psql", "--", "-c",
+                "drop schema if exists matriarch_migration cascade; drop table if exists public.orders,"
+                    + " public.pgbench_accounts, public.pgbench_branches, public.pgbench_tellers, public.pgbench_history"
+            )
+            let state = Repository.state.path
+            return try Manifest("lab-default").replacing(
+                "\nsecrets:\n",
+                """
+
+                migration:
+                  source: { secret: source }
+                  sourceAdmin: { secret: source-admin }
+
+                secrets:
+                  source: { file: \(state)/source.url }
+                  source-admin: { file: \(state)/source-admin.url }
+
+                """)
+        }
+
+        private func sourceServer(_ arguments: String...) throws {
+            let outcome = try Child(
+                Repository.root.appending(path: "Tests/Lab/source-server").path, arguments
+            ).wait()
+            try #require(outcome.status == 0, "\(outcome.text)")
+        }
+
+        private func onSource(_ statement: String) throws -> Outcome {
+            try DefaultCluster.sql(
+                statement, host: "172.30.0.1", port: 5455,
+                environment: ["PGDATABASE": "shop", "PGSSLMODE": "disable"])
+        }
+
+        /// The sides that accept a write from a client that bypasses the pooler.
+        private func writableSides() throws -> [String] {
+            let outcomes = [
+                ("source", try onSource(Self.insert)),
+                ("cluster", try DefaultCluster.sql(Self.insert, port: 5000)),
+            ]
+            return outcomes.filter { $1.status == 0 }.map(\.0)
+        }
+
+        private func waitForPoolers() throws {
+            for host in ["172.30.0.11", "172.30.0.12"] {
+                try Lab.until("the pooler on \(host) accepts writes", within: 30) {
+                    try DefaultCluster.sql(Self.insert, host: host).status == 0
+                }
+            }
+        }
+
+        @Test("the guide migrates 5 million rows, and no transaction fails in either direction")
+        func guide() throws {
+            let manifest = try prepare(scale: 50)
+            defer { try? sourceServer("stop") }
+            let page = try Page("migrate", for: manifest)
+            func type(_ command: String) throws -> String {
+                let printed = try page.type(command)
+                print("measured: \(command)\n\(printed)")
+                return printed
+            }
+            try page.type("matriarch apply cluster.yaml")
+            #expect(try type("matriarch migrate check cluster.yaml").contains("replica-identity"))
+            _ = try type("matriarch migrate start cluster.yaml --accept replica-identity")
+            try Matriarch.expectNoChanges(manifest)
+            try waitForPoolers()
+            #expect(try writableSides() == ["source"])
+            try page.type("matriarch migrate cutover cluster.yaml", ends: 3)
+
+            for (command, writer) in [
+                ("cutover", "cluster"), ("rollback", "source"), ("cutover", "cluster"),
+            ] {
+                let load = try Pgbench()
+                defer { load.cancel() }
+                #expect(try type("matriarch migrate verify cluster.yaml").contains("Passed"))
+                _ = try type("matriarch migrate \(command) cluster.yaml")
+                _ = try type("matriarch migrate status cluster.yaml")
+                try load.finish("verify and \(command)")
+                #expect(try writableSides() == [writer])
+            }
+
+            let load = try Pgbench()
+            defer { load.cancel() }
+            #expect(try Matriarch.plan(try Manifest("lab-default")).status == 3)
+            _ = try type("matriarch migrate finish cluster.yaml")
+            try DefaultCluster.apply(try Manifest("lab-default"))
+            try load.finish("finish, and removal of the block")
+            #expect(try writableSides() == ["cluster"])
+            #expect(try DefaultCluster.sql("table orders", as: "reports").status == 0)
+            #expect(try onSource("select count(*) from pg_replication_slots").output == "0\n")
+            #expect(page.untyped == [])
+        }
+
+        @Test(
+            "the copy survives a kill and a failover, and a cutover survives a kill at ten moments")
+        func faults() throws {
+            let manifest = try prepare(scale: 10)
+            defer { try? sourceServer("stop") }
+            try DefaultCluster.apply(manifest)
+            try killing("start", ["--accept", "replica-identity"], after: "copied ", delay: 0)
+            let victim = try Lab.node(of: try Lab.leader())
+            try Lab.lab("fault", "kill", victim)
+            let others = Lab.threeMembers.filter { $0.host != Lab.addresses[victim] }
+            try Lab.until("a replica has become the leader") {
+                (try? Lab.node(of: Lab.leader(others))).map { $0 != victim } ?? false
+            }
+            try Lab.lab("fault", "start", victim)
+            try DefaultCluster.waitUntilHealthy()
+            try DefaultCluster.command("migrate start", "--yes")
+            try waitForPoolers()
+
+            let switching = "move writes from the source"
+            let moments =
+                [("add a subscription", 0.2), ("catch up", 0.2)]
+                + [0, 0.2, 0.4, 0.6, 0.8, 1, 1.3, 1.6].map { (switching, $0) }
+            var isProven = false
+            for (step, delay) in moments {
+                if !isProven { try DefaultCluster.command("migrate verify") }
+                try killing("cutover", [], after: step, delay: delay)
+                try waitForPoolers()
+                // It waits for a switch that is still running on the leader.
+                let status = try DefaultCluster.command("migrate status").output
+                let sides = try writableSides()
+                print("measured: killed \(delay) s into “\(step)”: \(sides) accepts writes")
+                #expect(sides.count == 1 && status.contains("to:  the \(sides[0])"), "\(status)")
+                isProven = sides == ["source"]
+                if !isProven { try DefaultCluster.command("migrate rollback", "--yes") }
+            }
+            try DefaultCluster.command("migrate verify")
+            try DefaultCluster.command("migrate finish", "--yes")
+            #expect(try writableSides() == ["source"])
+            try waitForPoolers()
+            try DefaultCluster.apply(try Manifest("lab-default"))
+        }
+
+        /// Runs a subcommand, and sends it SIGKILL some time after a line that announces `step`.
+        private func killing(
+            _ command: String, _ options: [String], after step: String, delay: Double
+        )
+            throws
+        {
+            let process = Atomic<Int32>(0)
+            let child = try Matriarch.start(
+                ["migrate", command, try DefaultCluster.running().write(), "--yes"] + options
+            ) {
+                guard $0.contains(step), $0.contains(" act ") || step == "copied " else { return }
+                DispatchQueue.global().asyncAfter(deadline: .now() + delay) {
+                    let id = process.load(ordering: .relaxed)
+                    if id != 0 { kill(id, SIGKILL) }
+                }
+            }
+            process.store(child.id, ordering: .relaxed)
+            let outcome = child.wait()
+            process.store(0, ordering: .relaxed)
+            #expect(outcome.status == -SIGKILL, "\(step), \(delay): \(outcome.text)")
+        }
+    }
+}
