@@ -225,6 +225,27 @@ class SwitchTests(Migrating):
         with self.assertRaisesRegex(RuntimeError, FENCED):
             self.new("delete from later")
 
+    def test_finish_works_before_anything_is_published(self):
+        self.act("load")
+        self.act("finish")
+        self.assertIsNone(self.act("survey").get("state"))
+        self.old("delete from film")
+
+    def test_a_leader_keeps_the_slot_that_the_source_follows(self):
+        self.start()
+        self.cut_over()
+        self.act("drop_stale_slot")
+        self.assertIsNotNone(self.act("survey")["replication"]["slot"])
+
+    def test_a_partitioned_table_keeps_its_fence_if_it_is_excluded(self):
+        self.old("create table log (id int primary key) partition by list (id)",
+                 "create table log_all partition of log default")
+        self.request["excludeTableData"] = ["public.log"]
+        self.start()
+        self.cut_over()
+        with self.assertRaisesRegex(RuntimeError, FENCED):
+            self.old("insert into log values (1)")
+
 
 class ProofTests(Migrating):
     def test_the_proof_finds_a_changed_value_a_missing_row_and_a_missing_table(self):
@@ -330,6 +351,13 @@ class ObstacleTests(Migrating):
         source = self.act("survey")["source"]
         self.assertEqual([source[key] for key in ("incomparable", "unlogged", "unknownExclusions")],
                          [[], [], ["public.typo"]])
+
+    def test_tables_in_the_schema_of_an_extension_are_not_skipped_silently(self):
+        self.old("create schema chunks", "create table chunks.one (id int primary key)")
+        self.old("create extension citext", "alter extension citext add schema chunks", user="postgres")
+        self.assertIn("an extension keeps tables in the schemas chunks", self.act("survey")["sourceError"])
+        self.request["excludeSchemas"] = ["chunks"]
+        self.assertNotIn("sourceError", self.act("survey"))
 
     def test_materialized_views_are_refreshed_and_the_copy_is_analyzed(self):
         self.old("create materialized view titles as select title from film",

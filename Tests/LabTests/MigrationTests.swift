@@ -96,7 +96,17 @@ extension LabTests {
             let load = try Pgbench()
             defer { load.cancel() }
             #expect(try Matriarch.plan(try Manifest("lab-default")).status == 3)
+            // The rollback's slot stays behind on the former leader.
+            try DefaultCluster.command("switchover", "--yes")
+            #expect(try type("matriarch migrate status cluster.yaml").contains("loses the writes"))
             _ = try type("matriarch migrate finish cluster.yaml")
+            for member in try Lab.cluster().keys {
+                let slots = try Lab.ssh(
+                    try Lab.node(of: member),
+                    "docker exec -u postgres lab-\(member)-1 psql -Atc 'table pg_replication_slots'"
+                )
+                #expect(!slots.contains("logical"))
+            }
             try DefaultCluster.apply(try Manifest("lab-default"))
             try load.finish("finish, and removal of the block")
             #expect(try writableSides() == ["cluster"])

@@ -100,6 +100,22 @@ struct MigrationPlanTests {
         #expect(try plan(.rolledBack).hazards == [.dataLoss])
     }
 
+    @Test("a rollback after a failed proof needs consent to data loss")
+    mutating func rollbackAfterFailedProof() throws {
+        survey.state?.writer = .cluster
+        #expect(try plan(.rolledBack).hazards == [])
+        survey.state?.proof?.problems = ["the table public.film is missing in the source"]
+        #expect(try plan(.rolledBack).hazards == [.dataLoss])
+    }
+
+    @Test("finish also drops the rollback's slot on the replicas")
+    func finish() throws {
+        let plan = try plan(.finished)
+        let members = plan.steps.compactMap { ($0.action.task as? DropRollbackSlot)?.member }
+        #expect(members.count == 2 && !members.contains { $0 == world.observed.leader })
+        #expect(verbs(plan) == [.finish])
+    }
+
     @Test("a switch that was interrupted after its commit is completed")
     mutating func interrupted() throws {
         survey.state?.writer = .cluster

@@ -20,6 +20,7 @@ struct ReviewCoverageTests {
         "PrepareDatabase.isBeforeImage": "the plan then has a second step, database:NAME:again",
         "SetDataAside.restore": "the plan has that restore as a step",
         "SetUpServer.setup": "the command line of prepare, which takes no saved plan or approval",
+        "DropRollbackSlot.request": "migrate takes no saved plan or approval",
         "MigrationStep.keepsRollback": "the step's hazard no-rollback",
         "MigrationStep.request": "migrate takes no saved plan or approval",
         "DropPoolerRole.nodes": "it only says where Matriarch's own note of the role is",

@@ -43,6 +43,11 @@ extension Scenario {
         .task(SetUpServer(node: "hil-1", need: ServerSetup().needs[0], setup: ServerSetup())),
         .task(BeginMaintenance(node: "hil-1")), .task(ForgetLeaders()),
         .task(SetDataAside(member: "postgres-1")),
+        .task(
+            DropRollbackSlot(
+                member: "patroni2",
+                request: MigrationRequest(
+                    Migration(source: "old"), in: topology.desired, secrets: Secrets()))),
         .task(RecordMigration(record: MigrationRecord(database: "shop"), node: "hil-1")),
         .task(
             MigrationStep(

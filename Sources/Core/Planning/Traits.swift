@@ -13,6 +13,10 @@ package struct Traits: Sendable {
     package var isRetriedUntilLimit = false
     package var trace: Trace?
     var words: Words
+    /// Set if the action moves writes to other data, so that a pooler has to hold its clients.
+    var cutover: Cutover?
+
+    enum Cutover: Sendable { case upgrade, migration, migrationRollback }
 
     package enum Redundancy: Hashable, Sendable {
         case postgres(MemberName)

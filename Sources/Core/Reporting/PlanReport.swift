@@ -107,7 +107,7 @@ package struct PlanReport: Sendable {
         }
         if json.items("steps").contains(where: { $0["action"]?["type"] == .string("migration") }) {
             return outline.costs[.writePause] == nil
-                ? nil : "Writes pause for about a second." + held
+                ? nil : "Writes pause until the last change has arrived." + held
         }
         if outline.switchovers > 0 {
             return "A switchover pauses writes for a second or two." + held

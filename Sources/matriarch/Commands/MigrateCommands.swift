@@ -145,8 +145,8 @@ struct MigrateCommand: ParsableCommand {
             commandName: "cutover",
             abstract: "Stop writes at the source, and open the cluster for writes.",
             discussion: """
-                Requires a passing `migrate verify`. Clients of the pooler wait for about a \
-                second. Clients that connect to the source directly can no longer write there. \
+                Requires a passing `migrate verify`. Clients of the pooler wait during the \
+                switch. Clients that connect to the source directly can no longer write there. \
                 Afterwards the source follows the cluster, so that a rollback loses nothing.
 
                 Examples:

@@ -3,7 +3,7 @@ package struct MigrationRequest: Hashable, Sendable {
     /// The JSON fields without secrets.
     private var settings: [String: JSONValue]
     private var connections: [String: Secret]
-    /// Of the declared roles, which the pooler has to log in at the source.
+    /// The declared roles' passwords, because the pooler has to log these roles in at the source.
     private var passwords: [String: Secret]
     /// `finish` leaves the source alone, because it can no longer be reached.
     package var skipsSource = false

@@ -1,12 +1,12 @@
 /// Plans one goal of `matriarch migrate`. Every step is derived from what the two databases show, so a command that
 /// was interrupted is simply repeated.
 struct MigrationStage {
-    private let draft: Draft
+    let draft: Draft
     private let request: MigrationRequest
-    private let survey: MigrationSurvey
+    let survey: MigrationSurvey
     /// The steps run one after the other.
     private var last: [StepID] { draft.steps.suffix(1).map(\.id) }
-    private var situation: Situation { draft.situation }
+    var situation: Situation { draft.situation }
     private var database: String { situation.desired.migratedDatabase ?? "" }
 
     static func plan(_ goal: MigrationGoal, in draft: Draft) {
@@ -206,6 +206,7 @@ struct MigrationStage {
     private func finish() {
         if let state = survey.state {
             if state.isFollowing == true { settle() }
+            dropStaleSlots()
             add(
                 .finish,
                 because: state.writer == .cluster
@@ -233,6 +234,18 @@ struct MigrationStage {
         }
     }
 
+    /// A replica that is down keeps its slot until `apply` makes Patroni drop it.
+    private func dropStaleSlots() {
+        for member in situation.topology.members.map(\.name)
+        where member != situation.observed.leader && situation.health.isHealthy(member) {
+            draft.add(
+                "migrate-drop-slot:\(member)",
+                .task(DropRollbackSlot(member: member, request: request)),
+                because: [.topology("a former leader would retain WAL for the rollback")],
+                after: last, done: .commandSucceeded, limit: .seconds(60))
+        }
+    }
+
     private func add(
         _ verb: MigrationStep.Verb, because cause: String, _ disruption: Disruption = .none,
         hazards: Set<Hazard> = [], keepsRollback: Bool = false
@@ -242,73 +255,5 @@ struct MigrationStage {
             "migrate-\(verb.rawValue)", .task(step), because: [.topology(cause)], after: last,
             guards: [.clusterSettled], done: .commandSucceeded, limit: MigrationStep.limit,
             disruption: disruption, hazards: hazards)
-    }
-}
-
-// MARK: - Blockers
-
-extension MigrationStage {
-    /// The migration that is in progress. Blocks the plan if there is none.
-    private func running() -> (MigrationSurvey.State, MigrationSurvey.Replication)? {
-        if let state = survey.state, let replication = survey.replication {
-            return (state, replication)
-        }
-        block(
-            survey.state == nil ? "none is in progress" : "its removal was interrupted",
-            expected: "a migration in progress",
-            remedy: "Run matriarch migrate \(survey.state == nil ? "start" : "finish").")
-        return nil
-    }
-
-    /// Patroni has to leave the rollback's slot alone, and every pooler has to follow the route.
-    private func refuseUnapplied() {
-        let ignored = situation.observed.configuration?.value?["ignore_slots"]?.array ?? []
-        let poolers = (situation.desired.pooler?.nodes ?? []).compactMap { situation.node($0) }
-        guard
-            !ignored.contains(Migration.rollbackSlot)
-                || poolers.contains(where: { $0.files[PoolerRoute.path] == nil })
-        else { return }
-        block(
-            "the migration block has not been applied",
-            expected: "a cluster that is prepared for it",
-            remedy: "Run matriarch apply first.")
-    }
-
-    private func refuseSchemaChanges(_ replication: MigrationSurvey.Replication) {
-        for change in replication.schemaChanges.prefix(20) {
-            draft.block(
-                code: .migrationSchemaChanged, "migration", seen: change,
-                expected: "the same tables and columns on both sides",
-                remedy: "Make the same change on the other side, because replication skips DDL.")
-        }
-    }
-
-    private func refuseLostSlot(_ replication: MigrationSurvey.Replication) {
-        guard replication.slot == nil else { return }
-        block(
-            "the replication slot does not exist, so changes are missing",
-            expected: "a slot that has kept every change",
-            remedy: "Run matriarch migrate finish. Before a cutover, then start again.")
-    }
-
-    private func refuseIncompleteCopy(
-        _ state: MigrationSurvey.State, _ replication: MigrationSurvey.Replication
-    ) {
-        guard state.isFollowing != true || replication.copying > 0 else { return }
-        block(
-            "the initial copy is not complete", expected: "a complete copy",
-            remedy: "Run matriarch migrate start, which resumes and waits for it.")
-    }
-
-    private func refuseUnproven(_ state: MigrationSurvey.State) {
-        guard !survey.isProven else { return }
-        draft.block(
-            code: .migrationUnproven, "migration", seen: survey.proofText,
-            expected: "a passing proof", remedy: "Run matriarch migrate verify.")
-    }
-
-    private func block(_ seen: String, expected: String, remedy: String) {
-        draft.block(
-            code: .migrationStage, "migration", seen: seen, expected: expected, remedy: remedy)
     }
 }

@@ -44,7 +44,7 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         var eventTriggers: [String]
         var extensionTables: [String]
         var subscriptions: [String]
-        /// Those of `ALTER DATABASE … SET`.
+        /// The settings that were made with `ALTER DATABASE … SET`.
         var settings: [String]
         var missingExtensions: [String]
         var movedExtensions: [String]
@@ -90,7 +90,6 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         var isSettled: Bool
         /// Whether the writer refuses writes, because a switch was interrupted.
         var isFenced: Bool
-        var hasSubscription: Bool
         var slot: Slot?
         var schemaChanges: [String]
         var unfollowed: [String]

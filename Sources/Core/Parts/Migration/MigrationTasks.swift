@@ -39,7 +39,10 @@ struct MigrationStep: Action.Task {
     var json: JSONValue { .term("migration", verb: verb.rawValue) }
 
     func traits(in topology: Topology) -> Traits {
-        Traits(reads: topology.everywhere.union([.patroni]), words: words)
+        var traits = Traits(reads: topology.everywhere.union([.patroni]), words: words)
+        if verb == .cutover { traits.cutover = .migration }
+        if verb == .rollback || verb == .abandon { traits.cutover = .migrationRollback }
+        return traits
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {
@@ -50,10 +53,24 @@ struct MigrationStep: Action.Task {
     }
 }
 
-extension Action {
-    /// Whether it moves writes to the other side of a migration.
-    var switchesMigration: Bool {
-        [.cutover, .rollback, .abandon].contains((task as? MigrationStep)?.verb)
+/// Drops the rollback's replication slot on a replica that was the leader after a cutover. It would retain WAL there.
+struct DropRollbackSlot: Action.Task {
+    var member: MemberName
+    var request: MigrationRequest
+
+    var json: JSONValue { .term("migration", verb: "drop_stale_slot", member: member) }
+
+    func traits(in topology: Topology) -> Traits {
+        Traits(
+            .remove, member.service, on: topology.member(member)?.node,
+            "drop the rollback's slot, if it has one")
+    }
+
+    func effects(_ facts: Facts) throws -> [Effect] {
+        let place = try facts.seen(member)
+        let script = try request.script(
+            "drop_stale_slot", in: place.container.id, limit: .seconds(60))
+        return [.command(Command("drop the rollback's slot", script), on: place.node)]
     }
 }
 

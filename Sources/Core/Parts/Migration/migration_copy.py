@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import psycopg2.extensions  # type: ignore[import-untyped]
 from dump_roles import RoleMap, pieces
 from migration_sides import (
-    CLOSED, MARKER, NAME, OBJECTS, OPEN, SCHEMAS, Failure, Migration, Side, identity, quote, wait_until)
+    CLOSED, MARKER, NAME, OBJECTS, OPEN, ROLLBACK_SLOT, SCHEMAS, Failure, Migration, Side, identity, quote, wait_until)
 from migration_survey import POOLER, digest, extensions, known_roles, log_in, verifiers, wanted_route
 
 # Event triggers run as a superuser in the cluster. The signature of Spilo's function differs between versions.
@@ -109,6 +109,11 @@ def publish(migration: Migration) -> None:
     publish_tables(migration, migration.source)
 
 
+def apply_option(subscriber: Side) -> str:
+    """From PostgreSQL 16, changes are applied as each table's owner, which forced row security forbids."""
+    return ", run_as_owner = true" if subscriber.version >= 16 and subscriber.names("relforcerowsecurity") else ""
+
+
 def subscribe(migration: Migration) -> None:
     """Starts the initial copy, or adds tables to a subscription that exists."""
     source, cluster = migration.source, migration.cluster
@@ -118,12 +123,10 @@ def subscribe(migration: Migration) -> None:
                    " -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"}
         # With synchronous replication, the slot then never passes a change that a failover would lose.
         commit = "remote_write" if cluster.value("show synchronous_standby_names") else "off"
-        # From PostgreSQL 16, changes are applied as each table's owner, which forced row security forbids.
-        as_owner = cluster.version >= 16 and cluster.names("relforcerowsecurity")
         cluster.run(f"truncate {MARKER}")
         cluster.run(
             f"create subscription {NAME} connection %s publication {NAME} with (create_slot = false, slot_name = %s,"
-            f" synchronous_commit = %s{', run_as_owner = true' if as_owner else ''})",
+            f" synchronous_commit = %s{apply_option(cluster)})",
             psycopg2.extensions.make_dsn(**address), source.slot, commit)
     else:
         cluster.run(f"alter subscription {NAME} enable")
@@ -174,7 +177,9 @@ def analyze(migration: Migration) -> None:
 def set_route(migration: Migration, route: str | None) -> None:
     if migration.cluster.value("select to_regrole(%s) is not null", POOLER):
         value = migration.cluster.value("select quote_literal(%s::text)", route)
-        migration.cluster.run(f"alter role {POOLER} in database {quote(migration.request['database'])} "
+        alter = f"alter role {POOLER} in database {quote(migration.request['database'])}"
+        # Each pooler waits for the next route in a query of ten seconds, which would fill the slow-query log.
+        migration.cluster.run(f"{alter} set log_min_duration_statement = -1; {alter} "
                               + (f"set matriarch.route = {value}" if route else "reset matriarch.route"))
 
 
@@ -208,6 +213,13 @@ def drop_role(cluster: Side) -> None:
     """Drops the role with which the source subscribes to the cluster."""
     if cluster.value(f"select to_regrole('{NAME}') is not null"):
         cluster.run(f"drop owned by {NAME}; drop role {NAME}")
+
+
+def drop_stale_slot(replica: dict[str, str]) -> None:
+    """A leader's slot is left alone, because the source may be following it."""
+    with psycopg2.connect(**replica, dbname="postgres").cursor() as cursor:
+        cursor.execute("select pg_catalog.pg_drop_replication_slot(slot_name) from pg_catalog.pg_replication_slots"
+                       " where slot_name = %s and pg_catalog.pg_is_in_recovery()", [ROLLBACK_SLOT])
 
 
 def finish(migration: Migration) -> None:

@@ -32,6 +32,8 @@ CHANGES: dict[str, Callable[[Migration], None]] = {
 def perform(request: dict[str, Any]) -> None:
     lines = (Path(os.environ["PGDATA"]) / "postmaster.pid").read_text().splitlines()
     request["local"] = {"host": lines[4] or "127.0.0.1", "port": lines[3], "user": "postgres"}
+    if request["action"] == "drop_stale_slot":
+        return migration_copy.drop_stale_slot(request["local"])
     migration = Migration(request)
     if request["action"] in QUESTIONS:
         # A program that outlived a killed Matriarch may be in the middle of a switch.

@@ -180,8 +180,7 @@ def survey_replication(migration: Migration) -> dict[str, Any]:
         """select active, (pg_current_wal_lsn() - confirmed_flush_lsn)::bigint, (pg_current_wal_lsn() - restart_lsn)::bigint
         from pg_replication_slots where slot_name = %s and restart_lsn is not null""", [writer.slot])
     return dict(
-        isSettled=is_settled(migration), hasSubscription=follower.subscription("oid") is not None,
-        isFenced=writer.fence == CLOSED,
+        isSettled=is_settled(migration), isFenced=writer.fence == CLOSED,
         slot=dict(isActive=slot[0][0], lagBytes=slot[0][1] or 0, retainedBytes=slot[0][2]) if slot else None,
         schemaChanges=migration.schema_changes(), unfollowed=migration.unfollowed(),
         copying=sum(not is_ready for is_ready in follower.subscribed().values()),

@@ -8,12 +8,13 @@ from contextlib import contextmanager
 
 import psycopg2.errors  # type: ignore[import-untyped]
 import psycopg2.extensions  # type: ignore[import-untyped]
-from migration_copy import drop_role, drop_subscription, publish_tables, refresh_views, settle
+from migration_copy import apply_option, drop_role, drop_subscription, publish_tables, refresh_views, settle
 from migration_sides import CLOSED, MARKER, NAME, Failure, Migration, Side, quote, reason, wait_until
 
 # In seconds: how long writers wait for each other to finish, for the last change to arrive, and for the new slot.
-# Their sum is less than the time for which a pooler waits for the outcome (pooler_route.sh).
 DRAIN, ARRIVAL, SLOT = 2, 3, 2
+# A switch that takes more seconds is reverted, because a pooler waits only 8 s for the outcome (pooler_route.sh).
+LONGEST_SWITCH = 7
 
 
 def send_marker(migration: Migration, seconds: float) -> bool:
@@ -108,7 +109,8 @@ def prepare_rollback(migration: Migration) -> None:
         connect_timeout="5")
     try:
         admin.run(f"create subscription {NAME} connection %s publication {NAME} with"
-                  " (enabled = false, create_slot = false, copy_data = false, slot_name = %s)", address, cluster.slot)
+                  f" (enabled = false, create_slot = false, copy_data = false, slot_name = %s{apply_option(admin)})",
+                  address, cluster.slot)
     except psycopg2.Error as error:
         raise Failure(f"the source cannot subscribe to the cluster: {reason(error)}. Allow the source to connect to"
                       " HAProxy (firewall.clients), or pass --accept no-rollback") from None
@@ -167,6 +169,7 @@ def switch(migration: Migration, to: str, keeps_follower: bool) -> None:
     writer, follower = migration.writer, migration.follower
     if writer.name == to:
         return settle(migration)
+    deadline = time.monotonic() + LONGEST_SWITCH
     proof = migration.state.get("proof")
     if to == "cluster" and (not proof or proof["problems"] or proof["timeline"] != migration.timeline
                             or proof["schema"] != migration.schema_digest()):
@@ -178,6 +181,8 @@ def switch(migration: Migration, to: str, keeps_follower: bool) -> None:
             copy_sequences(writer, follower)
             if keeps_follower:
                 follower.create_slot(SLOT)
+            if time.monotonic() > deadline:
+                raise Failure(f"the switch took longer than {LONGEST_SWITCH} s. Try again when there is less load")
             # Writers that wait at the gate fail only if the switch takes place.
             writer.set_fence(CLOSED)
         commit(migration, to)

@@ -3,9 +3,10 @@ extension Pooler {
     package func holds(
         during action: Action, costing disruption: Disruption, _ topology: Topology
     ) -> [Hold] {
+        let cutover = action.task?.traits(in: topology).cutover
         switch action {
         case .patroni(.switchover): break
-        case .task where action.isUpgradeCutover || action.switchesMigration: break
+        case .task where cutover != nil: break
         // Of a replica it costs less.
         case .patroni(.restart), .patroni(.restartNow):
             guard disruption >= .writePause else { return [] }
@@ -14,15 +15,17 @@ extension Pooler {
         // Whoever asks for a restart may want to mend a leader that hangs.
         let waits = if case .patroni(.restartNow) = action { false } else { whenBusy == .wait }
         // A cutover can wait for a quiet moment, and would otherwise fail transactions.
-        let isCutover = action.isUpgradeCutover || (action.task as? MigrationStep)?.verb == .cutover
-        let isRequired = isCutover && whenBusy != .end
+        let isRequired = [.upgrade, .migration].contains(cutover) && whenBusy != .end
         return nodes.map { node in
             var pause = PoolerPause(
                 port: writePort, project: topology.desired.project,
                 leader: server(from: node, topology))
+            switch cutover {
             // Over many seconds, frequent logins would take CPU time from pg_upgrade.
-            if action.isUpgradeCutover { pause.interval = 0.4 }
-            if action.switchesMigration { (pause.followsRoute, pause.interval) = (true, 0.05) }
+            case .upgrade: pause.interval = 0.4
+            case .migration, .migrationRollback: (pause.followsRoute, pause.interval) = (true, 0.05)
+            case nil: break
+            }
             var hold = pause.hold(on: node)
             hold.attempts = waits || isRequired ? nil : Self.attempts
             if whenBusy == .end { hold.lastResort = pause.holdByForce(on: node).command }

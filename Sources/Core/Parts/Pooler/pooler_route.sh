@@ -3,7 +3,7 @@
 # leader holds that decision, so every pooler follows it without Matriarch, also after a restart.
 #
 #   prepare   writes the files that the configuration includes
-#   follow    starts the process that follows the decision, unless it is running
+#   follow    starts or restarts the process that follows the decision
 #   settle    waits for a cutover or rollback that is in progress, and applies its outcome
 #
 # PoolerRoute.swift sets these variables: database, key (its name in PgBouncer's syntax),
@@ -72,8 +72,11 @@ SQL
             )
             { [ -n "$new" ] && apply "$new"; } || sleep 1
         done
+        # The migration block was removed. A later migration must not start with this route.
+        rm -f "$state/route"
         ;;
     settle)
+        # A switch holds this lock: LOCK in migration_sides.py.
         new=$(ask -c "SET lock_timeout = '8s'" -c 'DO $$ BEGIN PERFORM pg_advisory_xact_lock_shared(1296127058, 73); END $$' \
             -c "$route") && apply "$new"
         ;;

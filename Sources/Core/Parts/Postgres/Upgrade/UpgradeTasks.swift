@@ -69,7 +69,7 @@ struct UpgradeLeader: Action.Task {
         var traits = Traits(
             reads: topology.everywhere.union([.patroni]),
             words: Words(step == .prepare ? nil : .change, "leader", summary))
-        if step == .cutover { traits.repetition = .never }
+        if step == .cutover { (traits.repetition, traits.cutover) = (.never, .upgrade) }
         return traits
     }
 
@@ -85,10 +85,6 @@ struct UpgradeLeader: Action.Task {
             }
         return [.command(summary, script, limit: Self.limit, on: place.node)]
     }
-}
-
-extension Action {
-    var isUpgradeCutover: Bool { (task as? UpgradeLeader)?.step == .cutover }
 }
 
 /// Sets a replica's data aside if its major version differs from the leader's, so that Patroni clones the leader.
