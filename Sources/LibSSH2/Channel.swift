@@ -67,7 +67,9 @@ import Glibc
     }
 
     func sendEnd() throws(SSHError) -> Progress {
-        try session.progress(Int(unsafe libssh2_channel_send_eof(pointer)), "ending the input")
+        guard session.hasRoomForPacket() else { return .again }
+        return try session.progress(
+            Int(unsafe libssh2_channel_send_eof(pointer)), "ending the input")
     }
 
     /// The other side sends nothing more, and all it sent has been read.
@@ -80,7 +82,9 @@ import Glibc
     }
 
     func close() throws(SSHError) -> Progress {
-        try session.progress(Int(unsafe libssh2_channel_close(pointer)), "closing a channel")
+        // It ends the input first, if that is still open.
+        guard session.hasRoomForPacket() else { return .again }
+        return try session.progress(Int(unsafe libssh2_channel_close(pointer)), "closing a channel")
     }
 
     /// Nothing else may be called after it is done.

@@ -65,7 +65,20 @@ enum Progress { case done, again }
     /// The last call left a packet half sent: until the same call has been repeated to its end, no
     /// other call may be made on this session.
     var isBlockedSending: Bool {
-        unsafe libssh2_session_block_directions(pointer) & LIBSSH2_SESSION_BLOCK_OUTBOUND != 0
+        if awaitsRoom { return true }
+        return unsafe libssh2_session_block_directions(pointer) & LIBSSH2_SESSION_BLOCK_OUTBOUND
+            != 0
+    }
+
+    private var awaitsRoom = false
+
+    /// Whether a small packet can be sent in one call. If not, the session counts as blocked until this is asked again.
+    ///
+    /// libssh2 recognizes a repeated call by its packet's address. It builds the end-of-file packet on the stack, so
+    /// repeating that call from another depth fails, and ends the connection.
+    func hasRoomForPacket() -> Bool {
+        awaitsRoom = !socket.isWritable
+        return !awaitsRoom
     }
 
     func progress(_ code: Int, _ operation: String) throws(SSHError) -> Progress {
