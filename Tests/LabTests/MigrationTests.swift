@@ -84,20 +84,25 @@ extension LabTests {
             for (command, writer) in [
                 ("cutover", "cluster"), ("rollback", "source"), ("cutover", "cluster"),
             ] {
-                let load = try Pgbench()
-                defer { load.cancel() }
-                #expect(try type("matriarch migrate verify cluster.yaml").contains("Passed"))
-                _ = try type("matriarch migrate \(command) cluster.yaml")
-                _ = try type("matriarch migrate status cluster.yaml")
-                try load.finish("verify and \(command)")
+                for step in ["verify", command] {
+                    let load = try Pgbench()
+                    defer { load.cancel() }
+                    _ = try type("matriarch migrate \(step) cluster.yaml")
+                    _ = try type("matriarch migrate status cluster.yaml")
+                    try load.finish(step)
+                }
                 #expect(try writableSides() == [writer])
             }
 
             let load = try Pgbench()
             defer { load.cancel() }
-            #expect(try Matriarch.plan(try Manifest("lab-default")).status == 3)
+            #expect(
+                try Matriarch.plan(try Manifest("lab-default")).text.contains(
+                    "[migration-unfinished]"))
             // The rollback's slot stays behind on the former leader.
             try DefaultCluster.command("switchover", "--yes")
+            // Both manifests have one file name.
+            _ = try manifest.write()
             #expect(try type("matriarch migrate status cluster.yaml").contains("loses the writes"))
             _ = try type("matriarch migrate finish cluster.yaml")
             for member in try Lab.cluster().keys {

@@ -38,10 +38,13 @@ struct Pgbench {
                 try String(contentsOf: folder.appending(path: $0), encoding: .utf8).split(
                     separator: "\n")
             }
-            .compactMap { Double($0.split(separator: " ")[2]) }
+            .map { $0.split(separator: " ").compactMap { Double($0) } }
+        // With a rate, pgbench counts from a transaction's scheduled start, and logs that lag in the last column.
+        let waits = latencies.map { ($0[2] - $0[6]) / 1e6 }
         #expect(try Self.rows() - rowsBefore == latencies.count)
         print(
-            "measured: \(name): \(latencies.count) transactions, longest \((latencies.max() ?? 0) / 1e6) s"
+            "measured: \(name): \(latencies.count) transactions, longest \(waits.max() ?? 0) s,"
+                + " or \((latencies.map { $0[2] }.max() ?? 0) / 1e6) s with the time in the client's queue"
         )
     }
 

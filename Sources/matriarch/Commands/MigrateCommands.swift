@@ -8,7 +8,7 @@ struct MigrateCommand: ParsableCommand {
         discussion: """
             The manifest's `migration` block names the source. The data is copied with \
             PostgreSQL's logical replication, while applications keep writing. Every command can \
-            be repeated after an interruption. This command is experimental: see docs/migrate.md.
+            be repeated after an interruption. See docs/migrate.md.
 
             Examples:
 

@@ -67,7 +67,9 @@ struct MigrationPreflight {
         block(
             .migrationPrivileges, source.notOwned, "the role does not own",
             expected: "ownership of every table and sequence, which publishing requires",
-            remedy: "Run GRANT owner TO …, or list the schema in migration.excludeSchemas.")
+            remedy:
+                "Make the role of migration.source a member of their owner with GRANT, or list the schema in migration.excludeSchemas."
+        )
         block(
             .migrationPrivileges, source.rowSecurity, "row security hides rows of",
             expected: "a role that sees every row, because hidden rows would not be copied",
@@ -122,8 +124,9 @@ struct MigrationPreflight {
             .migrationLeftovers, survey.cluster.tables, "its database already has", of: "cluster",
             expected: "no tables in the schemas that are migrated",
             remedy:
-                "Drop them, choose an empty database with migration.database, or list their schema"
-                + " in migration.excludeSchemas.")
+                "Choose an empty database with migration.database, or list their schema in migration.excludeSchemas."
+                + " Drop them only if they are the copy of an abandoned migration: after a cutover, they are the live data."
+        )
         if survey.cluster.hasLeftovers {
             block(
                 .migrationLeftovers, of: "cluster", seen: "it has the schema matriarch_migration",
@@ -148,6 +151,7 @@ struct MigrationPreflight {
             ("the schemas", block?.excludeSchemas), ("the rows of", block?.excludeTableData),
             ("the extensions", block?.excludeExtensions),
             ("the rows of the extension tables", source.extensionTables),
+            ("the privileges of", block?.roles.filter { $0.value == Catalog.drop }.keys.sorted()),
             ("the event triggers", source.eventTriggers),
             ("the passwords of the foreign tables", source.foreignTables),
             ("the database's settings", source.settings.map { String($0.prefix { $0 != "=" }) }),

@@ -8,7 +8,9 @@ extension MigrationStage {
         block(
             survey.state == nil ? "none is in progress" : "its removal was interrupted",
             expected: "a migration in progress",
-            remedy: "Run matriarch migrate \(survey.state == nil ? "start" : "finish").")
+            remedy: survey.state == nil
+                ? "To begin one, run matriarch migrate start. A finished migration cannot be rolled back."
+                : "Run matriarch migrate finish.")
         return nil
     }
 

@@ -2,7 +2,10 @@
 extension MigrationSurvey {
     /// The state of the last proof, as a clause.
     var proofText: String {
-        guard let proof = state?.proof else { return "the rows have not been verified" }
+        guard let proof = state?.proof else {
+            return "the rows have not been verified"
+                + (state?.writer == .cluster ? " since the cutover" : "")
+        }
         if !proof.problems.isEmpty {
             return "the last proof found differences in \(plural(proof.differing.count, "table"))"
         }
@@ -47,7 +50,8 @@ extension MigrationSurvey {
 
     package var statusLines: [String] {
         guard let state else {
-            return ["No migration is in progress."] + problems.map { "Problem: \($0)" }
+            return ["No migration is in progress. To prepare one, run matriarch migrate check"]
+                + problems.map { "Problem: \($0)" }
         }
         var rows = [("Writes go to", "the \(state.writer.rawValue)")]
         if let replication {

@@ -55,7 +55,8 @@ set search_path = pg_catalog, pg_temp as $$ begin
     lock table {NAME}.gate in row share mode;
     if (select last_value from {NAME}.fence) = {CLOSED} then
         raise read_only_sql_transaction using message = 'writes to this database are disabled by matriarch migrate',
-            hint = 'Connect to the other database of the migration.';
+            hint = 'Connect to the other database of the migration. In a restored dump, or after migrate finish, '
+                'a superuser can allow writes with DROP SCHEMA {NAME} CASCADE.';
     end if;
     return null;
 end $$;

@@ -43,9 +43,12 @@ write_files() {
 apply() {
     [ -n "$1" ] && [ "$1" != "$(cat "$state/route")" ] || return 0
     write_files "$1"
+    reloads=
     for port in $pooler_ports; do
-        timeout 3 psql -X -q -w -h "$state" -p "$port" -U pgbouncer -c RELOAD pgbouncer || return
+        timeout 3 psql -X -q -w -h "$state" -p "$port" -U pgbouncer -c RELOAD pgbouncer &
+        reloads="$reloads $!"
     done
+    for reload in $reloads; do wait "$reload" || return; done
     printf '%s\n' "$1" > "$state/route.$$" && mv "$state/route.$$" "$state/route"
 }
 

@@ -62,12 +62,14 @@ class RoleMap:
         self.default_owner = default_owner
         # What was changed, as sentences for the user.
         self.changes: set[str] = set()
+        self.unused = set(mapped)
 
     def target(self, word: str, is_owner: bool) -> str | None:
         if word in ("PUBLIC", "public"):
             return word
         name = word[1:-1].replace('""', '"') if word[0] in "\"'" else word
         target = self.targets.get(name)
+        self.unused.discard(name)
         if target is None and is_owner:
             target = self.default_owner
             self.changes.add(f"the objects of the role {name} belong to {target}")
@@ -109,6 +111,7 @@ def main() -> None:
         if mode == "rewrite":
             sys.stdout.buffer.write(text.encode(errors="surrogateescape"))
     if mode == "describe":
+        roles.changes |= {f"--map-role has no effect on {name}, which the dump does not name" for name in roles.unused}
         sys.stdout.buffer.write("".join(f"matriarch: {change}\n" for change in sorted(roles.changes)).encode(
             errors="surrogateescape"))
 
