@@ -70,7 +70,9 @@ package enum TestRow {
         _ id: String, through host: String, port: UInt16, from container: String
     ) throws(UnquotableText) -> Command {
         let word = try ShellWord.quote(container)
+        let trusted = CertificateFile.ofMembers.inside
         let client = """
+            [ ! -s \(trusted) ] || export PGSSLMODE=verify-ca PGSSLROOTCERT=\(trusted)
             PGPASSWORD=$PGPASSWORD_SUPERUSER PGCONNECT_TIMEOUT=5 PGAPPNAME=matriarch \
             PGOPTIONS=\(Command.ownNames) exec psql -X -q -w \
             -v ON_ERROR_STOP=1 -h "$1" -p "$2" -U postgres -d postgres

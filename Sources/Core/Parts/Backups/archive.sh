@@ -515,10 +515,16 @@ chosen() {
 on_leader() { # COMMAND…
     (
         way=$(sql "select sender_port || ' ' || sender_host from pg_stat_wal_receiver") && [ "$way" ] || exit
-        PGPORT=${way%% *} PGHOST=${way#* } PGPASSWORD=$(python3 -I -c 'import sys, yaml
-print(yaml.safe_load(open(sys.argv[1]))["postgresql"]["authentication"]["superuser"]["password"])' \
-            "${HOME:-}/postgres.yml" 2>/dev/null)
+        login() {
+            python3 -I -c 'import sys, yaml
+print(yaml.safe_load(open(sys.argv[1]))["postgresql"]["authentication"]["superuser"][sys.argv[2]])' \
+                "${HOME:-}/postgres.yml" "$1" 2>/dev/null
+        }
+        PGPORT=${way%% *} PGHOST=${way#* } PGPASSWORD=$(login password)
         export PGPASSWORD PGCONNECT_TIMEOUT=10
+        if trusted=$(login sslrootcert) && [ -s "$trusted" ]; then
+            export PGSSLMODE=verify-ca PGSSLROOTCERT="$trusted"
+        fi
         "$@"
     )
 }
