@@ -6,6 +6,7 @@ missing_packages() {
     command -v mmdebstrap >/dev/null || echo mmdebstrap
     [ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || echo debian-archive-keyring
     command -v iptables >/dev/null || echo iptables
+    command -v tc >/dev/null || echo iproute2
     command -v ssh-keygen >/dev/null || echo openssh-client
     command -v curl >/dev/null || echo curl
     command -v openssl >/dev/null || echo openssl

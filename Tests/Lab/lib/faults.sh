@@ -12,8 +12,8 @@ fault() {
     exists "$server" || die "$server is not up"
     case $what in
         kill) "$DOCKER" kill "$(container_of "$server")" >/dev/null ;;
-        start) disk_mount "$server" && "$DOCKER" start "$(container_of "$server")" >/dev/null ;;
-        unplug) "$DOCKER" network disconnect "$NETWORK" "$(container_of "$server")" ;;
+        start) disk_mount "$server" && "$DOCKER" start "$(container_of "$server")" >/dev/null && delay_attach "$server" ;;
+        unplug) "$DOCKER" network disconnect "$(network_of "$server")" "$(container_of "$server")" ;;
         plug) plug "$server" ;;
         partition) partition "$server" ;;
         heal) heal "$server" ;;

@@ -2,7 +2,7 @@
 # The servers: containers with an engine of their own, on a network where the machine reaches them
 # by address, each on a disk of its own size so that it can fill up.
 
-readonly ALL_SERVERS="node-1 node-2 node-3 node-4 hil-1"
+readonly ALL_SERVERS="node-1 node-2 node-3 node-4 hil-1 far-1 far-2 far-3"
 # It has systemd and sshd, and no docker.
 readonly BARE=node-4
 readonly DISKS=$HOME_DIR/disks
@@ -14,7 +14,8 @@ servers_of() {
         one) echo hil-1 ;;
         three) echo node-1 node-2 node-3 ;;
         bare) echo "$BARE" ;;
-        *) usage "no such shape: $1 (one, three, bare)" ;;
+        regions) echo "$FAR_SERVERS" ;;
+        *) usage "no such shape: $1 (one, three, bare, regions)" ;;
     esac
 }
 
@@ -25,6 +26,7 @@ address_of() {
         node-3) echo 172.30.0.13 ;;
         node-4) echo 172.30.0.14 ;;
         hil-1) echo 172.30.0.20 ;;
+        far-[123]) echo "$PUBLIC.1${1#far-}" ;;
         *) usage "no such server: $1 ($ALL_SERVERS)" ;;
     esac
 }
@@ -35,7 +37,11 @@ pool_of() {
     address=$(address_of "$1") && echo "2${address##*.}"
 }
 
-image_of() { if [ "$1" = "$BARE" ]; then echo "$PREFIX/bare:$SUITE"; else echo "$SERVER_IMAGE"; fi; }
+is_bare() { [ "$1" = "$BARE" ] || is_far "$1"; }
+
+network_of() { if is_far "$1"; then echo "$PUBLIC_NETWORK"; else echo "$NETWORK"; fi; }
+
+image_of() { if is_bare "$1"; then echo "$PREFIX/bare:$SUITE"; else echo "$SERVER_IMAGE"; fi; }
 
 container_of() { echo "$PREFIX-$1"; }
 
@@ -74,10 +80,11 @@ up() {
     esac
     engine_start
     images_are_there || build ""
-    [ "$shape" != bare ] || build_bare
+    case $shape in bare | regions) build_bare ;; esac
     network_up
     registry_up
     store_up
+    [ "$shape" != regions ] || public_network_up
     servers_up $servers
     write_state
     together ssh_answers $servers
@@ -136,22 +143,23 @@ is_current() {
 }
 
 has_started() {
-    if [ "$1" = "$BARE" ]; then in_server "$1" systemctl is-active ssh; else in_server "$1" docker info; fi
+    if is_bare "$1"; then in_server "$1" systemctl is-active ssh; else in_server "$1" docker info; fi
 }
 
 server_create() {
-    local server=$1 name mounts hosts=() init=--init
-    [ "$server" != "$BARE" ] || init="--tmpfs /run --tmpfs /run/lock"
+    local server=$1 name mounts hosts=() init=--init registry=$REGISTRY_ADDRESS
+    ! is_far "$server" || registry=$PUBLIC.5
+    ! is_bare "$server" || init="--tmpfs /run --tmpfs /run/lock"
     mounts=$(disk_make "$server") || return 1
     # No image name may lead out of the lab, not even when the registry does not have it.
     for name in ghcr.io quay.io registry-1.docker.io auth.docker.io index.docker.io; do
-        hosts+=(--add-host "$name:$REGISTRY_ADDRESS")
+        hosts+=(--add-host "$name:$registry")
     done
     # shellcheck disable=SC2086 # lists of words
     "$DOCKER" run -d --name "$(container_of "$server")" --hostname "$server" \
         --label "$PREFIX=server" $init --cgroupns private $ISOLATION $mounts \
-        --network "$NETWORK" --ip "$(address_of "$server")" "${hosts[@]}" \
-        --env "LAB_POOL=$(pool_of "$server")" --env "LAB_REGISTRY=$REGISTRY_ADDRESS" \
+        --network "$(network_of "$server")" --ip "$(address_of "$server")" "${hosts[@]}" \
+        --env "LAB_POOL=$(pool_of "$server")" --env "LAB_REGISTRY=$registry" \
         "$(image_of "$server")" >/dev/null
 }
 
@@ -195,14 +203,15 @@ down() {
     case "$*" in
         "") servers=$ALL_SERVERS ;;
         --all) all=1 servers=$ALL_SERVERS ;;
-        one | three | bare) servers=$(servers_of "$1") ;;
-        *) usage "lab down [one|three|bare] | lab down --all" ;;
+        one | three | bare | regions) servers=$(servers_of "$1") ;;
+        *) usage "lab down [one|three|bare|regions] | lab down --all" ;;
     esac
     if ! engine_answers; then
         engine_pid >/dev/null || { say "no engine answers: nothing is up"; return; }
         die "the engine does not answer (its log: $ENGINE/log)"
     fi
     together server_remove $servers
+    exists far-1 || public_network_down
     for server in $ALL_SERVERS; do if exists "$server"; then write_state; return; fi; done
     "$DOCKER" rm -fv "$REGISTRY" "$STORE" >/dev/null 2>&1 || true
     "$DOCKER" network rm "$NETWORK" >/dev/null 2>&1 || true
@@ -228,7 +237,7 @@ reset() {
     done
     engine_answers || die "no engine answers: nothing is up (lab up one|three)"
     [ -n "$servers" ] || for argument in $ALL_SERVERS; do
-        if [ "$argument" != "$BARE" ] && exists "$argument"; then servers="$servers $argument"; fi
+        if ! is_bare "$argument" && exists "$argument"; then servers="$servers $argument"; fi
     done
     [ -n "$servers" ] || die "no server is up (lab up one|three)"
     registry_up
@@ -255,7 +264,8 @@ plug() {
     local networks
     networks=$("$DOCKER" container inspect -f '{{json .NetworkSettings.Networks}}' "$(container_of "$1")")
     case $networks in
-        *"\"$NETWORK\""*) ;;
-        *) "$DOCKER" network connect --ip "$(address_of "$1")" "$NETWORK" "$(container_of "$1")" ;;
+        *"\"$(network_of "$1")\""*) ;;
+        *) "$DOCKER" network connect --ip "$(address_of "$1")" "$(network_of "$1")" "$(container_of "$1")" ;;
     esac
+    delay_attach "$1"
 }

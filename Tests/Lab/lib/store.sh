@@ -29,19 +29,21 @@ build_store() {
     wheel nanio "$NANIO" && image store:latest store base:trixie --build-arg "NANIO=$NANIO"
 }
 
+# store_up [CONTAINER NETWORK ADDRESS]
 store_up() {
-    if ! "$DOCKER" container inspect "$STORE" >/dev/null 2>&1; then
-        "$DOCKER" run -d --name "$STORE" --hostname store --label "$PREFIX=store" \
-            --network "$NETWORK" --ip "$STORE_ADDRESS" \
+    local name=${1:-$STORE} address=${3:-$STORE_ADDRESS}
+    if ! "$DOCKER" container inspect "$name" >/dev/null 2>&1; then
+        "$DOCKER" run -d --name "$name" --hostname store --label "$PREFIX=store" \
+            --network "${2:-$NETWORK}" --ip "$address" \
             --env "NANIO_ACCESS_KEY=$STORE_ACCESS_KEY" --env "NANIO_SECRET_KEY=$STORE_SECRET_KEY" \
             "$PREFIX/store:latest" >/dev/null
     fi
-    "$DOCKER" start "$STORE" >/dev/null
-    wait_until 30 "the store on $STORE_ADDRESS" store_answers
+    "$DOCKER" start "$name" >/dev/null
+    wait_until 30 "the store on $address" store_answers "$address"
 }
 
 # It refuses a request without a signature: that is an answer.
-store_answers() { curl -sS -m 2 -o /dev/null "http://$STORE_ADDRESS:9000/"; }
+store_answers() { curl -sS -m 2 -o /dev/null "http://$1:9000/"; }
 
 store_empty() {
     "$DOCKER" exec "$STORE" find /srv/backups /srv/.nanio/multipart -mindepth 1 -delete

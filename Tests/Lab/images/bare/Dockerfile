@@ -5,7 +5,7 @@ FROM matriarch-lab/lists:$SUITE AS lists
 FROM matriarch-lab/base:$SUITE
 RUN --mount=type=bind,from=lists,target=/var/lib/apt/lists,rw \
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-        openssh-server systemd systemd-sysv dbus \
+        openssh-server systemd systemd-sysv dbus iproute2 \
  && rm -rf /var/cache/apt/*.bin /var/cache/apt/archives/*.deb /etc/ssh/ssh_host_* \
  && systemctl mask getty.target console-getty.service systemd-sysctl.service systemd-binfmt.service \
         systemd-modules-load.service
