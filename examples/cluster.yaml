@@ -41,19 +41,22 @@ x-login: &login
 nodes:
   db-1:
     address: 203.0.113.11         # the host name or IP address for SSH
-    # The address that the other nodes connect to. Required with several nodes, unless `address` is
-    # private. HAProxy and PostgreSQL then listen only on this address; see haproxy.exposeClients.
+    # The address that the other nodes connect to. Default: `address`. A public address requires
+    # tls and firewall. HAProxy and PostgreSQL listen only on this address; see haproxy.exposeClients.
     privateAddress: 192.0.2.11
+    zone: fsn1                    # optional, for all nodes or none; the data center or region (docs/regions.md)
     ssh: *login
   db-2:
     address: 203.0.113.12
     privateAddress: 192.0.2.12
+    zone: nbg1
     ssh:
       <<: *login                  # merges the anchor's keys; keys written here override them
       jump: ops@bastion.example:22   # optional; jump hosts as in ssh's ProxyJump, separated by commas
   db-3:
     address: 203.0.113.13
     privateAddress: 192.0.2.13
+    zone: hel1
     ssh:
       <<: *login
       # Optional. If set, only this host key is accepted.
@@ -394,6 +397,7 @@ rollout:
   maxLag: 1MiB                 # optional; the maximum replication lag at which a replica counts as healthy
   stepTimeout: 10m             # optional; the timeout for each step of an apply
   preferredLeader: postgres-1  # optional; the member that should be the leader when an apply finishes
+  # preferredZone: fsn1        # instead of preferredLeader: the zone in which the leader should run
   # Optional. How quickly the cluster fails over when the leader stops responding: fast, balanced or
   # conservative. docs/changes.md describes the risk of each. By default Patroni's timeouts are left unchanged.
   failover: balanced

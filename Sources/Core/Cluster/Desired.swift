@@ -67,6 +67,8 @@ package struct Rollout: Hashable, Sendable {
     package var preferredLeader: MemberName?
     /// `nil`: Patroni's times are left alone.
     package var recovery: Recovery?
+    /// The zone in which the leader should run.
+    package var preferredZone: String?
 }
 
 extension Desired {

@@ -6,6 +6,8 @@ package struct Node: Hashable, Sendable {
     /// Where the other nodes reach it; `address` when not declared.
     package var privateAddress: String?
     package var ssh: SSHSettings = SSHSettings()
+    /// The data center or region, whose servers can fail together.
+    package var zone: String?
     /// What members advertise to each other when there is more than one node.
     package var advertisedAddress: String { privateAddress ?? address }
 }

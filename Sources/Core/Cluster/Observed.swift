@@ -35,6 +35,8 @@ package struct Observed: Equatable, Sendable, Codable {
     package var setup: [NodeName: Reading<ServerSetup.Answer>]?
     /// Asked only for `destroy`, and not part of a saved observation.
     package var remnants: [NodeName: Reading<Remnants>]?
+    /// Asked for `verify`, `status --detailed` and clusters that span regions; not part of a saved observation.
+    package var roundTrips: RoundTrips?
     /// The key that each server showed; in no saved observation.
     package var hostKeys: [NodeName: String]?
     /// What registries tell each server of the images that it lacks; in no saved observation.

@@ -137,6 +137,7 @@ extension Observed {
             case .applies: applies = fresh.applies
             case .setup: setup = fresh.setup
             case .remnants: remnants = fresh.remnants
+            case .roundTrips: roundTrips = fresh.roundTrips
             case .digest: digests = fresh.digests
             case .upgrade: upgrade = fresh.upgrade
             case .migration: migration = fresh.migration

@@ -98,7 +98,7 @@ package struct ManifestDraft {
                     "project",
                     line: line + (project.givenNetwork.map { [.init("network", $0)] } ?? [])))
         }
-        fields.append(.init("nodes", known.nodes.map(Self.node)))
+        fields.append(.init("nodes", nodesWithZones.map(Self.node)))
         var parts = [etcdBlock(), postgresBlock()]
         for kind in Components.known { parts.append(kind.imported(from: &self)) }
         parts += [supabaseBlock(), servicesBlock(), rolloutBlock()]
@@ -115,6 +115,7 @@ package struct ManifestDraft {
         if ssh.sudo { login.append(.init(key: "sudo", value: .literal("true"))) }
         var fields: [ManifestTree.Field] = [.init("address", node.address)]
         if let address = node.privateAddress { fields.append(.init("privateAddress", address)) }
+        if let zone = node.zone { fields.append(.init("zone", zone)) }
         if !login.isEmpty { fields.append(.init("ssh", line: login)) }
         return .init(node.name.rawValue, line: fields)
     }

@@ -6,6 +6,10 @@ package struct NewFeatures: Sendable {
     package var storage: Storage?
     package var hasSupabase = false
     package var dnsName: String?
+    /// The zone of each server, in their order; empty for none.
+    package var zones: [String] = []
+    /// The servers have no private network. That requires a firewall, and rules out Realtime.
+    var usesPublicAddresses = false
 
     package init() {}
 
@@ -47,13 +51,17 @@ package struct NewFeatures: Sendable {
                 "jwt", "anon-key", "service-role-key", "secret-key-base", "realtime-encryption",
                 "dashboard-password",
             ]
-            secrets += names.map { (name: $0, variable: SecretName($0).variable) }
+            let forRealtime = usesPublicAddresses ? ["secret-key-base", "realtime-encryption"] : []
+            secrets += names.filter { !forRealtime.contains($0) }.map {
+                (name: $0, variable: SecretName($0).variable)
+            }
         }
         return secrets
     }
 
     var firewall: ManifestTree.Field? {
-        clients.isEmpty ? nil : .init("firewall", [.init(key: "clients", value: .words(clients))])
+        clients.isEmpty && !usesPublicAddresses
+            ? nil : .init("firewall", [.init(key: "clients", value: .words(clients))])
     }
 
     var backups: ManifestTree.Field? {
@@ -86,7 +94,8 @@ package struct NewFeatures: Sendable {
         let routes = String(decoding: PackageResources.kong_yml, as: UTF8.self)
             .split(separator: "\n").filter { !$0.hasPrefix("#") }
             .map { "        \($0)" }.joined(separator: "\n")
-        let services = String(decoding: PackageResources.supabase_yaml, as: UTF8.self)
+        var services = String(decoding: PackageResources.supabase_yaml, as: UTF8.self)
+        if usesPublicAddresses { services.replace(#/  realtime:\n(?:    .*\n)+/#, with: "") }
         return "\n"
             + services.replacing("PUBLIC_URL", with: JSONValue.quote(url))
             .replacing("KONG_ROUTES", with: routes)

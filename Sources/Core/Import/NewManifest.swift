@@ -37,7 +37,7 @@ package struct NewManifest: Sendable {
         let desired = tree.desired
         text =
             tree.text + draft.offeredPooler(beside: desired.haproxy)
-            + features.supabase(at: desired.gatewayURL)
+            + draft.features.supabase(at: desired.gatewayURL)
         let wrong = ManifestDecoder.decode(Array(text.utf8), file: "manifest").problems
             .filter { $0.severity == .error }.map(\.message)
         guard wrong.isEmpty else { throw NotEmpty(problems: wrong) }
@@ -82,13 +82,19 @@ private struct NewDraft {
             }
         }
         findAddresses()
+        if !features.zones.isEmpty, features.zones.count != nodes.count {
+            problems.append(
+                "--zones names \(plural(features.zones.count, "zone")) for \(plural(nodes.count, "server")). Name one zone for each server, in the same order"
+            )
+        }
         if !digests.isEmpty {
             notes.append(
                 "images are pinned by digest. To update an image, change its tag, and replace or"
                     + " remove the digest")
         }
         if nodes.count > 3 {
-            let idle = nodes.dropFirst(3).map(\.address).joined(separator: ", ")
+            let idle = spreadOverZones.dropFirst(3).map { nodes[$0].address }.joined(
+                separator: ", ")
             notes.append("nothing runs on \(idle) until you increase postgres.replicas")
         }
         if !hasTLS, features.hasSupabase || features.firewall != nil {
@@ -144,16 +150,52 @@ private struct NewDraft {
             guard isReachedFromOutside else { return }
             return addresses = Dictionary(uniqueKeysWithValues: nodes.map { ($0.name, $0.address) })
         }
-        let found = sight.facts.privateAddresses(of: nodes)
-        if found.isEmpty, nodes.count > 1 {
-            problems.append(
-                "the servers have no private network in common. etcd does not require a password, so it"
-                    + " must run on a private network: use your provider's, or a VPN such as WireGuard"
-            )
-        }
+        var found = sight.facts.privateAddresses(of: nodes)
+        if found.isEmpty, nodes.count > 1 { found = publicAddresses() }
         addresses = found.filter { name, address in
             nodes.first { $0.name == name }?.address != address
         }
+    }
+
+    /// Docker can publish ports only on an address that the server itself has.
+    private mutating func publicAddresses() -> [NodeName: String] {
+        var found: [NodeName: String] = [:]
+        for node in nodes {
+            // A server without the program ip reports no addresses.
+            let reported = (sight.facts[node.name]?.addresses ?? []).map(\.text)
+            let own = (reported.isEmpty ? [node.address] : reported)
+                .filter { NetworkAddress($0) == .everyones && !$0.holds(":") }
+            found[node.name] = own.first { $0 == node.address } ?? own.first
+        }
+        guard found.count == nodes.count, hasTLS else {
+            problems.append(
+                "the servers have no private network in common, and "
+                    + (found.count == nodes.count
+                        ? "public addresses require TLS and a firewall. Log in as root, or add --sudo"
+                        : "not all of them have a public IPv4 address. Use your provider's private network, or a VPN such as WireGuard")
+            )
+            return [:]
+        }
+        features.usesPublicAddresses = true
+        notes.append(
+            "the servers have no private network, so they connect over their public addresses."
+                + " The manifest requires TLS and enables the firewall (docs/regions.md)")
+        if features.clients.isEmpty {
+            notes.append(
+                "no application can connect until you add its address to firewall.clients")
+        }
+        if features.hasSupabase {
+            notes.append("Supabase's Realtime is left out, because it cannot connect with TLS")
+        }
+        return found
+    }
+
+    /// The indices of the servers, with one server of each zone before any second.
+    private var spreadOverZones: [Int] {
+        guard features.zones.count == nodes.count else { return Array(nodes.indices) }
+        let zones = features.zones
+        func number(_ index: Int) -> Int { zones[..<index].count { $0 == zones[index] } }
+        return nodes.indices.sorted { number($0) < number($1) }
     }
 
     // MARK: - The manifest
@@ -239,7 +281,23 @@ private struct NewDraft {
 
     /// A renewal is due after two thirds of the lifetime, so more than a year is left after every apply.
     private var tls: ManifestTree.Field? {
-        hasTLS ? .init("tls", [.init("ca", "managed"), .init("lifetime", "5 years")]) : nil
+        let fields: [ManifestTree.Field] = [.init("ca", "managed"), .init("lifetime", "5 years")]
+        let clients: [ManifestTree.Field] =
+            features.usesPublicAddresses ? [.init("clients", "require")] : []
+        return hasTLS ? .init("tls", fields + clients) : nil
+    }
+
+    /// etcd's defaults allow for round trips of up to 100 ms, and these timings for 250 ms.
+    private var etcdTimings: [ManifestTree.Field] {
+        guard features.usesPublicAddresses || Set(features.zones).count > 1 else { return [] }
+        return [
+            .init(
+                "environment",
+                line: [
+                    .init(NetworkDistance.heartbeatVariable, 250),
+                    .init(NetworkDistance.electionVariable, 2500),
+                ])
+        ]
     }
 
     func tree() -> ManifestTree {
@@ -248,9 +306,10 @@ private struct NewDraft {
             var server = node
             server.name = node.name(by: sight.facts, beside: servers)
             server.privateAddress = addresses[node.name]
+            server.zone = features.zones.dropFirst(servers.count).first
             servers.append(server)
         }
-        let names = servers.map(\.name)
+        let names = spreadOverZones.map { servers[$0].name }
         let voters = names.count < 3 ? 1 : 3
         let etcdPorts = ports([("client", 2379), ("peer", 2380)])
         let etcd = names.prefix(voters).enumerated().map { index, name in
@@ -266,7 +325,7 @@ private struct NewDraft {
             features.dnsName.map { .init("dnsName", $0) },
             .init("secretsFile", "\(name).secrets.env"),
             .init("nodes", servers.map(ManifestDraft.node)), .init("secrets", secrets),
-            .init("etcd", [image(NewManifest.images.etcd), .init("members", etcd)]),
+            .init("etcd", [image(NewManifest.images.etcd), .init("members", etcd)] + etcdTimings),
             postgres, haproxy(on: proxies), features.hasPooler ? pooler(on: proxies) : nil, tls,
             features.firewall, features.backups,
         ]

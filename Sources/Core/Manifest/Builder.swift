@@ -16,15 +16,16 @@ struct Builder {
         let network = root["project"]["network"].text
         if network != project.network { project.givenNetwork = network }
         let components = components()
-        var postgres = postgres(root["postgres"])
-        for part in components.all { part.add(to: &postgres) }
-        return Desired(
+        var desired = Desired(
             name: ClusterName(name), project: project,
             nodes: root["nodes"].entries.map { node($0.key, $0.view) },
             secrets: secrets(of: components),
-            etcd: etcd(root["etcd"]), postgres: postgres, components: components,
+            etcd: etcd(root["etcd"]), postgres: postgres(root["postgres"]), components: components,
             services: supabase() + services(), rollout: rollout(root["rollout"]),
             secretsFile: root["secretsFile"].text, dnsName: root["dnsName"].text)
+        desired.requireTLSOnPublicAddresses()
+        for part in desired.components.all { part.add(to: &desired.postgres) }
+        return desired
     }
 
     private func node(_ name: String, _ view: View) -> Node {
@@ -36,7 +37,8 @@ struct Builder {
                 user: ssh["user"].text, port: ssh["port"].port, identities: ssh["identity"].texts,
                 knownHosts: ssh["knownHosts"].text, fingerprint: ssh["fingerprint"].text,
                 jump: ssh["jump"].text, sudo: ssh["sudo"].bool ?? SSHSettings().sudo,
-                connectTimeout: ssh["connectTimeout"].duration ?? SSHSettings().connectTimeout))
+                connectTimeout: ssh["connectTimeout"].duration ?? SSHSettings().connectTimeout),
+            zone: view["zone"].text)
     }
 
     private func secrets(of components: Components) -> [SecretName: SecretSource] {
@@ -85,7 +87,7 @@ struct Builder {
             maxLag: view["maxLag"].bytes ?? Rollout().maxLag,
             stepTimeout: view["stepTimeout"].duration ?? Rollout().stepTimeout,
             preferredLeader: view["preferredLeader"].text.map(MemberName.init),
-            recovery: recovery)
+            recovery: recovery, preferredZone: view["preferredZone"].text)
     }
 
     var recovery: Recovery? { root["rollout"]["failover"].text.flatMap(Recovery.init) }

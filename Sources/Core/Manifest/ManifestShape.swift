@@ -65,7 +65,11 @@ enum ManifestShape {
         Key("address", .text(.address), isRequired: true, "The host name or IP address for SSH."),
         Key(
             "privateAddress", .text(.address),
-            "The server's IP address in a private network, which the other nodes connect to. Required if the cluster has several nodes and their addresses are public. Default: address."
+            "The IP address that the other nodes connect to. A public address requires tls and firewall. Default: address."
+        ),
+        Key(
+            "zone", .name,
+            "The server's data center or region. Members are spread over the zones, and readers prefer their own."
         ),
         Key(
             "ssh", .object(ssh),
@@ -166,6 +170,9 @@ enum ManifestShape {
         Key(
             "preferredLeader", .name,
             "The member that should be the leader (primary) when an apply finishes."),
+        Key(
+            "preferredZone", .name,
+            "The zone in which the leader should run. An alternative to preferredLeader."),
         Key(
             "failover", .words(Recovery.allCases.map(\.rawValue)),
             "How quickly the cluster fails over when the leader stops responding. A faster setting causes more"

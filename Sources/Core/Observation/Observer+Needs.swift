@@ -27,7 +27,7 @@ extension Observer {
                 }
             case .configuration, .history, .terms, .applies, .node, .activity, .vitals,
                 .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup, .digest,
-                .remnants, .upgrade, .migration:
+                .remnants, .roundTrips, .upgrade, .migration:
                 break
             }
         }

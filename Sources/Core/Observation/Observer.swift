@@ -36,7 +36,10 @@ package struct Observer: ReadingSource {
         for node in desired.nodes { parts.insert(.node(node.name)) }
         parts.formUnion(
             desired.components.all.flatMap { $0.addresses(in: desired) }.map { .component($0) })
-        return await refresh(Observed(), parts)
+        async let trips = more.contains(.roundTrips) ? measureRoundTrips() : nil
+        var observed = await refresh(Observed(), parts)
+        observed.roundTrips = await trips
+        return observed
     }
 
     /// `observed` with `parts` read afresh and the rest as it was.

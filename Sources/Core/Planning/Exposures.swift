@@ -84,7 +84,8 @@ enum Exposures {
             var isWithoutPassword = false
             if case .postgres = declared.role { isWithoutPassword = !container.asksForPassword }
             let takesPlain =
-                (desired.isReachedByStrangers(address, declared.role, through: open)
+                desired.decidesOnTLS(address)
+                && (desired.isReachedByStrangers(address, declared.role, through: open)
                     || desired.refusesPlainConnections(declared.role))
                 && observed.nodes[address.node]?.value?.takesPlainConnections(container) == true
             guard !open.isEmpty || isWithoutPassword || takesPlain else { continue }
@@ -101,7 +102,7 @@ enum Exposures {
         spread(\.takesPlain, among: desired.haproxy?.addresses ?? [], observed, &exposures)
         // Of a container that is gone its files tell.
         for declared in desired.containers(of: topology.members)
-        where observed.container(declared.address) == nil
+        where observed.container(declared.address) == nil && desired.decidesOnTLS(declared.address)
             && !desired.refusesPlainConnections(declared.role)
             && desired.isReachedByStrangers(declared.address, declared.role, through: [])
             && observed.nodes[declared.address.node]?.value?

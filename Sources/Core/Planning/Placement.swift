@@ -34,6 +34,7 @@ private struct PlacementSolver {
     let live: [MemberName: LiveMember]
     let health: ClusterHealth
     let unknownNodes: [NodeName]
+    let zones: [NodeName: String]
     var placed: [MemberName: PlacedMember] = [:]
     var leaving: [MemberName] = []
     var strangers: Set<MemberName> = []
@@ -46,6 +47,7 @@ private struct PlacementSolver {
         live = LiveMember.all(desired, observed)
         health = ClusterHealth(observed)
         unknownNodes = desired.nodes.map(\.name).filter { observed.nodes[$0]?.value == nil }
+        zones = desired.nodes.reduce(into: [:]) { $0[$1.name] = $1.zone }
         usedPorts = Self.takenPorts(desired, observed)
         for member in live.values {
             if let ports = member.ports {
@@ -192,6 +194,15 @@ private struct PlacementSolver {
             seen[wanted[index].member.node, default: 0] += 1
         }
         wanted.sort { $0.precedes($1) }
+        var inZone = placed.values.reduce(into: [:]) { $0[zones[$1.node], default: 0] += 1 }
+        for index in wanted.indices where !zones.isEmpty {
+            let zone = zones[wanted[index].member.node]
+            wanted[index].numberInZone =
+                2 * inZone[zone, default: 0]
+                + (zone == desired.rollout.preferredZone ? 0 : 1)
+            inZone[zone, default: 0] += 1
+        }
+        wanted.sort { $0.precedes($1) }
         for member in wanted.prefix(room).map(\.member) {
             let ports = member.ports ?? freePorts(on: member.node)
             place(PlacedMember(name: member.name, node: member.node, ports: ports))
@@ -223,8 +234,12 @@ private struct PlacementSolver {
         var rank: Int
         /// Of those on its server.
         var number = 0
+        /// Orders one member of each zone before any second, and the preferred zone first.
+        var numberInZone = 0
         func precedes(_ other: Self) -> Bool {
-            (rank, number, member.name) < (other.rank, other.number, other.member.name)
+            (rank, number, numberInZone, member.name) < (
+                other.rank, other.number, other.numberInZone, other.member.name
+            )
         }
     }
 
@@ -255,7 +270,15 @@ private struct PlacementSolver {
 
     private func leastLoaded(among nodes: [NodeName]) -> NodeName? {
         let load = placed.values.reduce(into: [:]) { $0[$1.node, default: 0] += 1 }
-        return nodes.min { load[$0, default: 0] < load[$1, default: 0] }
+        let zoneLoad = placed.values.reduce(into: [:]) { $0[zones[$1.node], default: 0] += 1 }
+        // A server without a member comes first in any zone. Among equals, the preferred zone does.
+        func rank(_ node: NodeName) -> (Int, Int, Int) {
+            (
+                load[node, default: 0], zoneLoad[zones[node], default: 0],
+                zones[node] == desired.rollout.preferredZone ? 0 : 1
+            )
+        }
+        return nodes.min { rank($0) < rank($1) }
     }
 
     /// The lowest number that no member has, live ones that leave included, nor a member's service.

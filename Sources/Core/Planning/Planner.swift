@@ -52,6 +52,7 @@ package enum Planner {
             draft.blockers = goal.isRenewal ? [] : placement.disputes
             GoalStage(draft).plan(goal)
         }
+        PublicAddressStage(draft).refuseUnprotectedStarts()
         draft.tellOfWork()
         if !options.mayPauseWrites {
             draft.leaveForLater { [.writePause, .outage].contains($0.disruption) }
@@ -95,6 +96,7 @@ package enum Planner {
         NetworkStage(draft).plan()
         draft.refuseForeignVolumes()
         draft.refuseMissingDisks()
+        PublicAddressStage(draft).refuse()
         NodeStage(draft).plan()
         planParts(at: .beforeContainers)
         guard !draft.isOnlyPrepared else { return }
@@ -130,6 +132,8 @@ package enum Planner {
         draft.tellOfUnusedParameters()
         draft.tellOfUndeclaredSettings()
         draft.tellOfUndeclaredSlots()
+        draft.reportZones()
+        draft.reportDistance()
     }
 }
 

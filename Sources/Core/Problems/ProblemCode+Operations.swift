@@ -89,17 +89,17 @@ extension ProblemCode {
     static let preferredLeaderReturns = Self(
         "preferred-leader-returns", "The next apply will reverse this switchover",
         cause: """
-            `rollout.preferredLeader` names another member. Each apply switches over to that member as soon as it \
+            `rollout.preferredLeader` or `rollout.preferredZone` names another member. Each apply switches over to that member as soon as it \
             is eligible.
             """,
         remedy: """
-            To keep the new leader, change or remove `rollout.preferredLeader`.
+            To keep the new leader, change or remove that key.
             """)
 
     static let preferredLeaderUnknown = Self(
         "preferred-leader-unknown", "The preferred leader is not a member",
         cause: """
-            `rollout.preferredLeader` does not match the name of any member, so it has no effect.
+            `rollout.preferredLeader` or `rollout.preferredZone` does not match any member, so it has no effect.
             """,
         remedy: """
             Set it to one of the names in the note, or remove it.

@@ -85,7 +85,7 @@ extension ProblemCode {
     static let preferredLeaderPending = Self(
         "preferred-leader-pending", "The switchover to the preferred leader is postponed",
         cause: """
-            The member named in `rollout.preferredLeader` is not the leader, and this plan does \
+            The member that `rollout.preferredLeader` or `rollout.preferredZone` names is not the leader, and this plan does \
             not switch over to it. The note gives the reason: disk space is low, a member is not \
             streaming, or another member is the synchronous standby.
             """,

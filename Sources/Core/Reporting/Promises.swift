@@ -28,6 +28,7 @@ extension Look {
         if !topology.desired.isSingleNode, !topology.desired.hasClosedEtcd {
             promises.append(votes())
         }
+        promises += zoneChecks + [distanceCheck].compactMap(\.self)
         promises += topology.desired.components.all.flatMap { $0.promises(self) }
         promises += topology.desired.services.map(works) + [declared()]
         return promises + kept + [fixes, certificates].compactMap(\.self)
@@ -35,7 +36,9 @@ extension Look {
 
     /// Those that have to be tried on a server, by their names.
     package func trials() -> [Trial: Question<Promise>] {
-        topology.desired.components.all.reduce(into: dnsTrials) { $0.merge($1.trials(self)) { $1 } }
+        topology.desired.components.all.reduce(into: dnsTrials.merging(largePacketTrials) { $1 }) {
+            $0.merge($1.trials(self)) { $1 }
+        }
     }
 
     /// Holds where nothing of these kinds needs somebody.

@@ -95,8 +95,11 @@ package struct ServerUse: Equatable, Sendable {
             "\($0.member) \($0.open) of \($0.allowed)"
         }
         connections += uses.flatMap(\.uncounted).map { "\($0) ? (not reported)" }
-        guard !connections.isEmpty else { return table }
-        return "\(table)\nconnections \(connections.joined(separator: ", ").safeForTerminal)\n"
+        let lines = [
+            connections.isEmpty ? nil : "connections \(connections.joined(separator: ", "))",
+            look.observed.roundTrips.map { "round trips \($0.text)" },
+        ].compactMap { $0.map { $0.safeForTerminal + "\n" } }
+        return lines.isEmpty ? table : "\(table)\n\(lines.joined())"
     }
 
     private var busiest: String {

@@ -19,6 +19,7 @@ extension ClusterStatus {
             "members": .array(members.map(\.json)),
         ]
         fields["servers"] = servers.isEmpty ? nil : .named(servers) { $0.value?.json ?? .null }
+        fields["round_trips"] = observed.roundTrips?.json
         fields["verdict"] = .string(verdict.word)
         fields["concerns"] = .array(verdict.causes.map(\.json))
         fields["etcd"] = etcd.all == 0 ? nil : votes

@@ -76,6 +76,8 @@ package enum ReadingNeed: Hashable, Sendable {
     case setup(ServerSetup)
     /// What each server holds of the cluster besides its compose containers.
     case remnants
+    /// With the first observation: the round trips between the servers.
+    case roundTrips
     /// What the registry has by that name, as this server reaches it.
     case digest(ImageReference, on: NodeName)
 }

@@ -55,7 +55,12 @@ extension Rules {
         let mode = configuration?["synchronous_mode"]
         if mode?.string?.lowercased() == "quorum" { return .max }
         guard isOn(mode) else { return 0 }
-        return max(1, configuration?["synchronous_node_count"]?.smallInteger ?? 1)
+        return confirmingStandbys(configuration)
+    }
+
+    /// How many standbys have to confirm a commit in synchronous mode, also with a quorum.
+    static func confirmingStandbys(_ configuration: JSONValue?) -> Int {
+        max(1, configuration?["synchronous_node_count"]?.smallInteger ?? 1)
     }
 
     /// As Patroni reads a switch of its configuration.
@@ -67,6 +72,7 @@ extension Rules {
 extension Topology {
     /// As the manifest declares them.
     func tags(of member: MemberName) -> [String: JSONValue] {
-        desired.postgres.tags.merging(self.member(member)?.pin?.tags ?? [:]) { $1 }
+        let declared = desired.postgres.tags.merging(self.member(member)?.pin?.tags ?? [:]) { $1 }
+        return zoneTags(of: member, besides: declared).merging(declared) { $1 }
     }
 }

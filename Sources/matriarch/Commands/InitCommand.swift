@@ -167,10 +167,17 @@ struct FeatureOptions: ParsableArguments {
             valueName: "name"))
     var dnsName: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The data center or region of each server, in the servers' order: fsn1,ash,hil.",
+            valueName: "zones"))
+    var zones: String?
+
     func features() throws(Failure) -> NewFeatures {
         var features = NewFeatures()
         (features.hasPooler, features.hasSupabase, features.dnsName) = (pooler, supabase, dnsName)
         features.clients = firewall.flatMap { $0.split(separator: ",").map(String.init) }
+        features.zones = (zones ?? "").split(separator: ",").map(String.init)
         guard let backups else {
             guard endpoint == nil, region == nil, !usesIAMRole else {
                 throw Failure("the --s3 options require --backups s3://BUCKET", ending: .usage)

@@ -31,9 +31,12 @@ extension RestoreCommand {
 
     func tell(of made: MadeCopy, _ desired: Desired) async {
         let (address, port) = (made.copy.address, made.port)
+        let place = made.copy.tunnel == nil ? address : "the loopback address of \(made.copy.node)"
+        let tunnel =
+            made.copy.tunnel.map { "\n  ssh -fN -L \(port):\(address):\(port) ssh://\($0)" } ?? ""
         Console.write(
             """
-            The copy \(name) is listening on \(address), port \(port), and accepts the current passwords:
+            The copy \(name) is listening on \(place), port \(port), and accepts the current passwords:\(tunnel)
               psql -h \(address) -p \(port) -U postgres \(desired.postgres.database)
             To remove it: matriarch restore \(operation.manifest.manifest) --remove \(name)
 

@@ -33,7 +33,9 @@ struct StatusCommand: AsyncParsableCommand {
     @Option(help: "The output format.")
     var format = Format.text
 
-    @Flag(help: "Also show load, memory, disks and open connections. Takes a few seconds.")
+    @Flag(
+        help:
+            "Also show load, memory, disks, open connections and round trips. Takes a few seconds.")
     var detailed = false
 
     @Flag(help: "Refresh every two seconds until Ctrl-C, and highlight changes.")
@@ -104,7 +106,8 @@ struct StatusCommand: AsyncParsableCommand {
         _ desired: Desired, _ session: ReadingSession, isDetailed: Bool, _ style: Style
     ) async throws -> Found {
         let look = try await session.look(
-            at: desired, asking: [.applies], withCosts: false)
+            at: desired, asking: isDetailed ? [.applies, .roundTrips] : [.applies], withCosts: false
+        )
         let servers = isDetailed ? await session.use(look) : [:]
         return Found(
             status: ClusterStatus(look), servers: servers,

@@ -68,10 +68,10 @@ struct VerifyCommand: AsyncParsableCommand {
 
     private static func promises(_ desired: Desired, isWriting: Bool) async throws -> [Promise] {
         let (look, tried) = try await ReadingSession.using(desired) { session in
-            var look = try await session.look(at: desired)
+            var look = try await session.look(at: desired, asking: [.roundTrips])
             // A look waits for the store of the backups, but not for long.
             for _ in 0..<2 where look.observed.backups?.isBeingAsked == true {
-                look = try await session.look(at: desired)
+                look = try await session.look(at: desired, asking: [.roundTrips])
             }
             let facts = await session.nodes.ask(look.withUntoldAddress) {
                 ServerFacts.question(on: $0)

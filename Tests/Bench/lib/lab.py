@@ -13,7 +13,7 @@ from measure import BenchError
 ROOT = os.path.realpath(os.path.join(os.path.dirname(__file__), "../../.."))
 STATE = os.path.join(ROOT, "Tests/Lab/.state")
 WORK = os.path.join(ROOT, ".build/bench")
-PROGRAM = os.path.join(ROOT, ".build/release/matriarch")
+PROGRAM = os.environ.get("MATRIARCH_BENCH_PROGRAM") or os.path.join(ROOT, ".build/release/matriarch")
 MANIFEST = os.path.join(ROOT, "manifests/lab-three.yaml")
 DIRECTORY = "/opt/lab"
 NODES = {"node-1": "172.30.0.11", "node-2": "172.30.0.12", "node-3": "172.30.0.13"}

@@ -30,6 +30,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("secrets", SecretsPromises.check),
         FuzzTarget("upgrade", UpgradePromises.check),
         FuzzTarget("migration", MigrationPromises.check),
+        FuzzTarget("network", NetworkPromises.check),
     ]
 
     /// - Returns: `nil` where no target has this name.

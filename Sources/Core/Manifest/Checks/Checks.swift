@@ -21,6 +21,8 @@ struct Checks {
             ports()
         }
         networks()
+        publicAddresses()
+        zones()
         etcd()
         members()
         placement()

@@ -2,7 +2,8 @@ import LibYAML
 
 extension Checks {
     /// Without `tls` etcd asks for no password: whoever reaches it owns the cluster, and a
-    /// port that docker publishes passes ufw. So the nodes meet on a private network (S13).
+    /// port that docker publishes passes ufw. So the nodes meet on a private network, or have `tls` and
+    /// `firewall` (S13).
     mutating func networks() {
         for (name, view) in root["nodes"].entries {
             for key in ["address", "privateAddress"] {
@@ -16,9 +17,8 @@ extension Checks {
             }
         }
         guard desired.nodes.count > 1 else { return publicPorts() }
-        let meeting = Set(
-            desired.memberNodes + desired.etcd.members.map(\.node)
-                + desired.components.withContainers.flatMap { $0.nodes })
+        let meeting = desired.connectedNodes
+        let missing = desired.blocksMissingForPublicAddresses
         var addresses: [String: String] = [:]
         for (name, view) in root["nodes"].entries where meeting.contains(NodeName(name)) {
             let isDeclared = view["privateAddress"].isPresent
@@ -46,13 +46,13 @@ extension Checks {
                     view[key].mark,
                     "nodes.\(name).\(key) is a loopback address, which other nodes cannot reach",
                     expected: expected)
-            } else if kind == .everyones {
+            } else if kind == .everyones, !missing.isEmpty {
                 error(
                     view[key].mark,
                     "nodes.\(name).\(key) is a public address, so etcd would be exposed to the internet",
                     expected: expected,
-                    hint: "if your provider has no private network, create one with a VPN such as"
-                        + " WireGuard")
+                    hint: "without a private network, declare \(missing.joined(separator: " and "))"
+                        + " (docs/regions.md), or use a VPN such as WireGuard")
             }
         }
     }

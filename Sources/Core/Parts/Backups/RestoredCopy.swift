@@ -6,6 +6,8 @@ package struct RestoredCopy: Sendable {
     private let image: String
     /// Where clients of the cluster reach the server.
     package let address: String
+    /// The SSH login through which clients reach a copy that listens only on the loopback address.
+    package let tunnel: String?
     private let publishing: String
     private let project: Project
     private let data: String?
@@ -76,9 +78,12 @@ package struct RestoredCopy: Sendable {
         closedRoles = desired.postgres.catalog.roles.filter(\.value.hasRules).keys.sorted()
         takenPorts = look.topology.portsTakenFromCopies(on: best.node).sorted()
         let server = desired.node(best.node)
-        address = server?.advertisedAddress ?? best.node.rawValue
-        // As open as the members are.
-        publishing = server.flatMap(desired.clientAddress).map { "\($0.bracketed):" } ?? ""
+        // A copy has no TLS, so it must not cross the internet. Otherwise it is as open as the members are.
+        tunnel = desired.usesPublicAddresses ? server?.login : nil
+        let loopback = tunnel == nil ? nil : "127.0.0.1"
+        address = loopback ?? server?.advertisedAddress ?? best.node.rawValue
+        publishing =
+            (loopback ?? server.flatMap(desired.clientAddress)).map { "\($0.bracketed):" } ?? ""
     }
 
     /// The log that is replayed takes room, too, and the servers need some for themselves.

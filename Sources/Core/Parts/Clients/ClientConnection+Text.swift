@@ -4,8 +4,8 @@ extension ClientConnection {
     package enum Form: String, CaseIterable, Sendable { case uri, libpq, jdbc, asyncpg, env }
 
     /// The seconds that a driver waits for a server before it tries the next. The pooler holds logins during a
-    /// switchover, so its clients have to wait longer.
-    private var connectTimeout: String { route == .pooler ? "10" : "3" }
+    /// switchover, so its clients have to wait longer. So do clients whose login may cross regions.
+    private var connectTimeout: String { "\((route == .pooler ? 10 : 3) * (spansRegions ? 2 : 1))" }
 
     private var tls: [(String, String)] {
         usesTLS ? [("sslmode", "verify-full")] + (caFile.map { [("sslrootcert", $0)] } ?? []) : []

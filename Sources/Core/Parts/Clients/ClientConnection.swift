@@ -16,6 +16,7 @@ package struct ClientConnection: Sendable {
     /// The secret that holds the role's password; `nil` if the manifest does not manage the password.
     package let passwordSecret: SecretName?
     package let usesTLS: Bool
+    let spansRegions: Bool
     /// The path of the CA certificate, which the caller has saved.
     package var caFile: String?
     /// Set only if the user asked for the password to be shown (S10).
@@ -58,6 +59,7 @@ package struct ClientConnection: Sendable {
         }
         (self.route, self.role, self.isForReplicas) = (route, role, isForReplicas)
         self.database = database ?? (owned.contains(usual) ? usual : owned.first ?? usual)
+        spansRegions = desired.spansRegions
         port = ports[isForReplicas ? 1 : 0]
         if isOfSupabase, desired.secrets[SecretName(role)] != nil {
             passwordSecret = SecretName(role)

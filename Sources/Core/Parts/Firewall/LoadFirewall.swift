@@ -30,6 +30,7 @@ struct LoadFirewall: Action.Task {
             \(try TrustedPath.entering(facts.project))trusted firewall
             table=\(try ShellWord.quote(FirewallRules.table(of: facts.project)))
             unit=/etc/systemd/system/$table.service
+            condition=/etc/systemd/system/docker.service.d/$table.conf
 
             """
         guard var file = rules?.file(of: facts.topology.desired) else {
@@ -40,7 +41,10 @@ struct LoadFirewall: Action.Task {
         file.path = "firewall/next.nft"
         var confirm = Command(
             "confirm the firewall over a new connection",
-            preluded: start + Self.confirmation(facts.project), limit: .seconds(30))
+            preluded: start
+                + Self.confirmation(
+                    facts.project, isRequired: facts.topology.desired.usesPublicAddresses),
+            limit: .seconds(30))
         confirm.script.needsNewConnection = true
         let checks = callers.compactMap { caller in
             facts.topology.desired.node(node).map {
@@ -96,7 +100,8 @@ struct LoadFirewall: Action.Task {
     }
 
     /// nftables.service begins by deleting all tables, so this one follows it.
-    private static func confirmation(_ project: Project) -> String {
+    /// - Parameter isRequired: Docker does not start if the rules cannot be loaded.
+    private static func confirmation(_ project: Project, isRequired: Bool) -> String {
         """
         if ! mv \(onTrial) \(Firewall.path) 2> /dev/null; then
           echo "the new firewall rules were not confirmed in time and were rolled back: apply again" >&2
@@ -126,17 +131,24 @@ struct LoadFirewall: Action.Task {
         [Install]
         WantedBy=multi-user.target nftables.service
         END
+        \(isRequired ? dockerCondition : #"rm -f "$condition""#)
         systemctl daemon-reload
         systemctl enable --quiet --now "$table.service"
 
         """
     }
 
+    /// A dependency on the unit would restart Docker whenever nftables.service is restarted.
+    private static let dockerCondition = """
+        mkdir -p "${condition%/*}"
+        printf '# %s.\\n[Service]\\nExecStartPre=%s\\n' '\(FileSpec.signature)' "$load" > "$condition"
+        """
+
     /// Its file goes with a later step.
     private static let removal = """
         if [ -e "$unit" ]; then
           systemctl disable --quiet --now "$table.service"
-          rm "$unit"
+          rm -f "$unit" "$condition"
           systemctl daemon-reload
         fi
         rm -f \(onTrial) firewall/taken-back.nft firewall/reachable-*

@@ -110,7 +110,8 @@ package struct HAProxy: Component {
     package func files(_ topology: Topology, _ secrets: Secrets?) -> [FileSpec] {
         // Most clusters need one text for all of their servers.
         let careful = nodes.filter { asksForTLS($0, topology) }
-        let isMixed = !careful.isEmpty && careful.count < nodes.count
+        let isMixed =
+            !careful.isEmpty && careful.count < nodes.count || topology.desired.zones.count > 1
         return (isMixed ? nodes : Array(nodes.prefix(1))).map { node in
             FileSpec(
                 path: Self.configurationPath,
@@ -123,7 +124,9 @@ package struct HAProxy: Component {
     }
 
     func text(on node: NodeName, _ topology: Topology) -> ProxyText {
-        ProxyText(proxy: self, topology: topology, asksForTLS: asksForTLS(node, topology))
+        ProxyText(
+            proxy: self, topology: topology, asksForTLS: asksForTLS(node, topology),
+            zone: topology.desired.zones.count > 1 ? topology.desired.node(node)?.zone : nil)
     }
 
     /// Clients from elsewhere than private networks.

@@ -130,6 +130,23 @@ extension ManifestDraft {
         }.first ?? ""
     }
 
+    /// The imported servers, with their zones if HAProxy's configuration names one for each.
+    var nodesWithZones: [Node] {
+        let lines = (others[HAProxy.service] ?? []).flatMap {
+            proxyText(of: $0).split(separator: "\n")
+        }
+        let pairs = lines.first { $0.hasPrefix(ProxyText.zonesPrefix) }?.split(separator: " ") ?? []
+        let nodes = known.nodes.map { node in
+            var node = node
+            let prefix = node.advertisedAddress + "="
+            node.zone = pairs.first { $0.hasPrefix(prefix) }.map {
+                String($0.dropFirst(prefix.count))
+            }
+            return node
+        }
+        return nodes.allSatisfy { $0.zone.map(TextRule.name.isMet) == true } ? nodes : known.nodes
+    }
+
     /// The one whose checks HAProxy has, unless they are the usual ones.
     var recovery: Recovery? {
         let texts = (others[HAProxy.service] ?? []).map(proxyText)

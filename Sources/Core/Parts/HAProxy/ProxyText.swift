@@ -6,6 +6,8 @@ struct ProxyText {
     let topology: Topology
     /// Of clients from elsewhere than private networks.
     let asksForTLS: Bool
+    /// The zone of this HAProxy's server; `nil` unless the cluster has several.
+    let zone: String?
 
     var text: String {
         """
@@ -25,12 +27,25 @@ struct ProxyText {
     private var settings: String {
         let members = topology.places
         let needsNames = members.contains { !$0.host.isAddressLiteral } || proxy.gatewayPort != nil
-        var servers = ""
-        for member in members {
-            servers += "  server \(member.name) \(member.endpoint) check"
-            servers += " port \(member.ports.patroni)\(member.usesTLS ? Self.checking : "")\n"
-        }
-        return head(resolvingNames: needsNames) + listeners(servers: servers) + gateway
+        return head(resolvingNames: needsNames) + listeners(of: members) + gateway + zoneComment
+    }
+
+    /// - Parameter isBackup: whether a member is used only while none of the others is available.
+    private func lines(of members: [ListedMember], isBackup: (MemberName) -> Bool = { _ in false })
+        -> String
+    {
+        members.map {
+            "  server \($0.name) \($0.endpoint) check port \($0.ports.patroni)\($0.usesTLS ? Self.checking : "")"
+                + (isBackup($0.name) ? " backup\n" : "\n")
+        }.joined()
+    }
+
+    /// `import` reads the zones from this comment.
+    static let zonesPrefix = "# Zones:"
+    private var zoneComment: String {
+        guard zone != nil else { return "" }
+        let pairs = topology.desired.nodes.map { " \($0.advertisedAddress)=\($0.zone ?? "")" }
+        return "\n\(Self.zonesPrefix)\(pairs.joined())\n"
     }
 
     private static let checking =
@@ -129,7 +144,8 @@ struct ProxyText {
 
     private var times: Recovery.Times {
         let times = topology.desired.rollout.recoveryTimes
-        return topology.desired.tls == nil ? times : times.overTLS
+        // The interval also limits the time to connect, which a distant server needs more of too.
+        return topology.desired.tls == nil && !topology.desired.spansRegions ? times : times.overTLS
     }
     /// Nobody else writes these, so `import` knows them again.
     static func leaderChecks(_ times: Recovery.Times) -> String {
@@ -151,48 +167,54 @@ struct ProxyText {
             """
     }
 
-    private func listeners(servers: String) -> String {
-        """
+    private func listeners(of members: [ListedMember]) -> String {
+        let servers = lines(of: members)
+        let readers =
+            zone == nil
+            ? servers
+            : "  # Replicas in other zones serve only while this zone has none.\n  option allbackups\n"
+                + lines(of: members) { topology.zone(of: $0) != zone }
+        return """
 
-        # A process knows no server's role before its first checks are answered, and would send
-        # writes to replicas for a moment after each reload. So its first sessions wait for them.
-        frontend write
-          bind *:\(proxy.writePort)
-        \(Self.waitingForChecks)
-          default_backend pg_write
+            # A process knows no server's role before its first checks are answered, and would send
+            # writes to replicas for a moment after each reload. So its first sessions wait for them.
+            frontend write
+              bind *:\(proxy.writePort)
+            \(waitingForChecks)
+              default_backend pg_write
 
-        # With no replica that streams, the leader answers. While nobody leads, any replica does.
-        frontend read
-          bind *:\(proxy.readPort)
-        \(Self.waitingForChecks)
-          use_backend pg_read if { nbsrv(pg_read) gt 0 }
-          use_backend pg_write if { nbsrv(pg_write) gt 0 }
-          default_backend pg_replicas
+            # With no replica that streams, the leader answers. While nobody leads, any replica does.
+            frontend read
+              bind *:\(proxy.readPort)
+            \(waitingForChecks)
+              use_backend pg_read if { nbsrv(pg_read) gt 0 }
+              use_backend pg_write if { nbsrv(pg_write) gt 0 }
+              default_backend pg_replicas
 
-        \(aboutLeaderChecks)
-        backend pg_write\(rules)
-          option httpchk OPTIONS /primary
-          http-check expect status 200
-          default-server \(Self.leaderChecks(times))
-          default-server on-marked-down shutdown-sessions
-        \(servers)
-        # New sessions go to replicas that stream and are at most this many bytes behind. One that falls
-        # further back keeps the sessions that it has. Patroni before 3.0.4 does not tell who streams.
-        backend pg_read\(rules)
-          balance leastconn
-          option httpchk GET /replica?lag=\(proxy.maxReadLag.bytes)
-          http-check expect rstring '\(Self.isFed)'
-          http-check expect status 200
-          default-server inter 1s fastinter 500ms downinter 1s fall 3 rise 1
-        \(servers)
-        # Whoever runs as a replica, however old its rows are.
-        backend pg_replicas\(rules)
-          balance leastconn
-          option httpchk OPTIONS /replica
-          http-check expect status 200
-          default-server inter 2s fastinter 500ms downinter 1s fall 3 rise 1
-        \(servers)
-        """
+            \(aboutLeaderChecks)
+            backend pg_write\(rules)
+              option httpchk OPTIONS /primary
+              http-check expect status 200
+              default-server \(Self.leaderChecks(times))
+              default-server on-marked-down shutdown-sessions
+            \(servers)
+            # New sessions go to replicas that stream and are at most this many bytes behind. One that falls
+            # further back keeps the sessions that it has. Patroni before 3.0.4 does not tell who streams.
+            backend pg_read\(rules)
+              balance leastconn
+              option httpchk GET /replica?lag=\(proxy.maxReadLag.bytes)
+              http-check expect rstring '\(Self.isFed)'
+              http-check expect status 200
+              default-server inter 1s fastinter 500ms downinter 1s fall 3 rise 1
+            \(readers)
+            # Whoever runs as a replica, however old its rows are.
+            backend pg_replicas\(rules)
+              balance leastconn
+              option httpchk OPTIONS /replica
+              http-check expect status 200
+              default-server inter 2s fastinter 500ms downinter 1s fall 3 rise 1
+            \(servers)
+            """
     }
 
     /// In Patroni's answer. A member that is never to stream lives on the WAL archive.
@@ -216,9 +238,13 @@ struct ProxyText {
     /// In every file that has such rules.
     static let refusal = "tcp-request content reject"
 
-    private static let waitingForChecks = """
-          tcp-request inspect-delay 500ms
-          tcp-request content accept if { date(0,ms),sub(proc.start) gt 500 }
-          tcp-request content accept if WAIT_END
-        """
+    /// A check with TLS takes up to four round trips.
+    private var waitingForChecks: String {
+        let milliseconds = topology.desired.spansRegions ? 1500 : 500
+        return """
+              tcp-request inspect-delay \(milliseconds)ms
+              tcp-request content accept if { date(0,ms),sub(proc.start) gt \(milliseconds) }
+              tcp-request content accept if WAIT_END
+            """
+    }
 }

@@ -118,20 +118,22 @@ extension Pooler {
 
     /// It logs in as a client does, which also asks the leader for a password. A hold would keep that waiting.
     private var look: String {
-        """
-        console() {
-          timeout 3 psql -X -q -w -A -P footer=off -h \(PoolerText.scratch) -p "$1" -U pgbouncer \
-        -c 'SHOW VERSION' -c 'SHOW STATE' -c 'SHOW POOLS' pgbouncer
-        }
-        said=$(console \(writePort)) || exit
-        echo "$said"
-        console \(readPort) || exit
-        case $said in *'paused|yes'*) exit 0 ;; esac
-        said=$(timeout 2 psql -X -q -w -A -t -h 127.0.0.1 -p \(writePort) -U \(Self.role) -d "$(
-          sed -n 's/^auth_dbname = //p' \(PoolerText.folder)/write.ini)" \
-        -c "\(Self.lookupCheck)" 2>&1) && { printf '%s\\n' "$said" | tail -n 1; } ||
-          printf 'login|%s\\n' "$(printf '%s' "${said:-the login timed out after 2 s}" | tr '\\n' ' ')"
-        """
+        // A first login needs two server connections, of eight round trips each.
+        let seconds = 5
+        return """
+            console() {
+              timeout 3 psql -X -q -w -A -P footer=off -h \(PoolerText.scratch) -p "$1" -U pgbouncer \
+            -c 'SHOW VERSION' -c 'SHOW STATE' -c 'SHOW POOLS' pgbouncer
+            }
+            said=$(console \(writePort)) || exit
+            echo "$said"
+            console \(readPort) || exit
+            case $said in *'paused|yes'*) exit 0 ;; esac
+            said=$(timeout \(seconds) psql -X -q -w -A -t -h 127.0.0.1 -p \(writePort) -U \(Self.role) -d "$(
+              sed -n 's/^auth_dbname = //p' \(PoolerText.folder)/write.ini)" \
+            -c "\(Self.lookupCheck)" 2>&1) && { printf '%s\\n' "$said" | tail -n 1; } ||
+              printf 'login|%s\\n' "$(printf '%s' "${said:-the login timed out after \(seconds) s}" | tr '\\n' ' ')"
+            """
     }
 
     /// One transaction that checks who owns the lookup function, calls it, and counts the databases.

@@ -20,6 +20,9 @@ extension Pooler {
             var pause = PoolerPause(
                 port: writePort, project: topology.desired.project,
                 leader: server(from: node, topology))
+            pause.spansRegions = topology.desired.spansRegions
+            // A distant login takes about a second, and too many would overlap. HAProxy's checks are slower too.
+            if pause.spansRegions { (pause.interval, pause.overlap) = (0.25, 8) }
             switch cutover {
             // Over many seconds, frequent logins would take CPU time from pg_upgrade.
             case .upgrade: pause.interval = 0.4
@@ -57,6 +60,8 @@ struct PoolerPause {
     var overlap = 2
     /// The pause is for a migration, and ends when the route changes instead of the leader.
     var followsRoute = false
+    /// The next leader may be much farther away than the present one.
+    var spansRegions = false
 
     /// In fifths of a second, for one look at its end.
     var look = 25
@@ -68,13 +73,13 @@ struct PoolerPause {
         "SELECT extract(epoch FROM pg_postmaster_start_time()) WHERE NOT pg_is_in_recovery()"
 
     func hold(on node: NodeName) -> Hold {
-        hold(on: node, by: "\(pause)\n\(complain)", within: .seconds(6))
+        hold(on: node, by: "\(pause)\n\(complain)", within: .seconds(12))
     }
 
     /// Ends the sessions whose transactions are in the way.
     func holdByForce(on node: NodeName) -> Hold {
         hold(
-            on: node, by: "\(pause)\n\(endTransactions)\n\(complain)", within: .seconds(12))
+            on: node, by: "\(pause)\n\(endTransactions)\n\(complain)", within: .seconds(18))
     }
 
     private func hold(on node: NodeName, by take: String, within limit: Duration) -> Hold {
@@ -94,6 +99,8 @@ struct PoolerPause {
     /// refuses clients after the pause. So no pool may grow any more, until `watch` has the settings read again, and
     /// it waits for the last login. A pause may also come late, after its end.
     ///
+    /// A login takes eight round trips, so it gets three seconds unless the leader turns out to be near.
+    ///
     /// The leader is asked as PgBouncer itself does it: left alone, psql tries again without TLS during a switchover.
     private var pause: String {
         """
@@ -101,17 +108,19 @@ struct PoolerPause {
         \(PoolerText.folder)/write.ini 2> /dev/null)
         [ -z "$trusted" ] || export PGSSLMODE=verify-full PGSSLROOTCERT="$trusted"
         ask() {
-          timeout 1 psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
+          timeout "$patience" psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
         -U \(Pooler.role) -d "$1" -c '\(Self.leaderStart)' 2> /dev/null
         }
         clock() { read -r time _ < /proc/uptime; echo "${time%.*}${time#*.}"; }
         isMine() { read -r whose 2> /dev/null < \(mark) && [ "$whose" = "$mine" ]; }
-        since=$(ask "$1") || since=$(ask "$1")
+        patience=3 begun=$(clock)
+        since=$(ask "$1") || { begun=$(clock); since=$(ask "$1"); }
         [ -n "$since" ] || { echo 'PgBouncer cannot reach the leader' >&2; exit 1; }
+        [ $(($(clock) - begun)) -ge 25 ] || patience=\(spansRegions ? 3 : 1)
         \(followsRoute ? "since=$(cat \(PoolerRoute.current)); " : "")mine=$$-$(clock)
         rm -f \(mark).*
         echo "$mine" > \(mark)
-        for turn in 1 2 3 4 5 6 7 8 9 10; do
+        for turn in $(seq $((10 * patience))); do
           \(console("SHOW POOLS", "-x -c 'SET default_pool_size = 1'")) | grep -q '^sv_login|[1-9]' || break
           sleep 0.05
         done

@@ -100,6 +100,8 @@ struct PoolerText {
         let wait = desired.rollout.recoveryTimes.poolerLogin.components.seconds
         let address =
             "host=\(database.host) port=\(isForWrites ? database.port : database.readPort)"
+        // A name for each client costs a round trip whenever a server connection gets another client.
+        let addsHost = desired.spansRegions ? 0 : 1
         let routing = route == nil ? "" : "\n\n%include \(Self.scratch)/\(way.rawValue).route"
         return """
             [databases]
@@ -134,7 +136,7 @@ struct PoolerText {
             server_login_retry = 0.2
 
             \(pooler.startupSettings)
-            application_name_add_host = 1
+            application_name_add_host = \(addsHost)
             log_connections = 0
             log_disconnections = 0
 

@@ -39,7 +39,8 @@ package struct TLS: DeclaredPart {
                 + " secret named authority."),
         Key(
             "clients", .words(["allow", "require"]), default: "allow",
-            "Whether TLS is optional (allow) or mandatory (require) for database clients."),
+            "Whether TLS is optional (allow) or mandatory (require) for database clients. It is"
+                + " always mandatory if the servers connect over public addresses."),
         Key(
             "names", .list(of: .text(.host), atLeast: 0),
             "Host names and addresses that clients use to connect to the database, in"

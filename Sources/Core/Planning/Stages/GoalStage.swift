@@ -113,6 +113,13 @@ struct GoalStage: Stage {
                 "rollout.preferredLeader is \(preferred), so the next apply switches back"
                     + " to that member")
         }
+        if let zone = situation.rollout.preferredZone,
+            situation.topology.zone(of: member.name) != zone
+        {
+            draft.advise(
+                code: .preferredLeaderReturns,
+                "rollout.preferredZone is \(zone), so the next apply switches back to that zone")
+        }
     }
 
     private func succeed(_ old: MemberName, _ leader: MemberName) {

@@ -46,7 +46,7 @@ struct MovingMembers {
             }
         }
         let handsOver = leader.map(changed.contains) ?? false
-        let isPreferred = desired.rollout.preferredLeader.map(new.contains) ?? false
+        let isPreferred = topology.preferredLeaders.contains(where: new.contains)
         movesLead = !moving.isEmpty || !new.isEmpty && handsOver || isPreferred
         guard movesLead || !unseen.isEmpty || !leaving.isEmpty else { return }
         declared = topology.places

@@ -86,7 +86,8 @@ struct MemberStage: Stage {
         var rest = missing
         if situation.isFirstStart {
             EscapedPasswords(draft).refuse()
-            let preferred = missing.first { $0.name == situation.rollout.preferredLeader }
+            let wanted = situation.topology.preferredLeaders
+            let preferred = missing.first { wanted.contains($0.name) }
             guard let first = preferred ?? missing.first, hasNoOtherVolumes() else { return }
             rest.removeAll { $0.name == first.name }
             bootstrap(first, after: after)

@@ -27,10 +27,10 @@ extension RolloutStage {
                 ?? likely.first { !isSync($0) && situation.health.isSound($0) }
                 ?? likely.first ?? eligible.first
         }
-        if let preferred = situation.rollout.preferredLeader, eligible.contains(preferred),
-            situation.successors.roomMissing(for: preferred) == nil
-        {
-            return preferred
+        let preferred = eligible.filter(situation.topology.preferredLeaders.contains)
+            .filter { situation.successors.roomMissing(for: $0) == nil }
+        if let first = preferred.first(where: situation.health.isSound) ?? preferred.first {
+            return first
         }
         return eligible.first(where: situation.health.isSound) ?? eligible.first
     }

@@ -144,24 +144,31 @@ struct RolloutStage: Stage {
 
     /// A preferred leader gets the lead back, when it is fit for it.
     func preferLeader() {
-        guard let preferred = situation.rollout.preferredLeader, let planned = leader,
-            let leader = ([planned] + alternativeLeaders).first(where: { $0 != preferred }),
+        let wanted = situation.topology.preferredLeaders
+        let candidates =
+            wanted.isEmpty ? [] : situation.successors.byPriority.filter(wanted.contains)
+        guard let preferred = candidates.first(where: mayLeadThen) ?? candidates.first,
+            let planned = leader,
+            let leader = ([planned] + alternativeLeaders).first(where: { !wanted.contains($0) }),
             draft.blockers.isEmpty, situation.unknownNodes.isEmpty,
-            situation.topology.member(preferred) != nil,
             !Rules.mayNotLead(situation.topology.tags(of: preferred))
         else { return }
         if case .patience = draft.standings[preferred]?.need { return }
         // After members were taken down, who is synchronous is Patroni's choice.
         let isChosen = mayLeadThen(preferred)
+        let reason =
+            "\(preferred) is "
+            + (situation.rollout.preferredZone.map { "in the preferred zone \($0)" }
+                ?? "the preferred leader")
         if let event = whatGivesTheLead(to: preferred, isChosen: isChosen) {
             return draft.advise(
-                code: .preferredLeaderPending, "\(preferred) is the preferred leader. \(event)")
+                code: .preferredLeaderPending, "\(reason). \(event)")
         }
         switchover(
             from: leader, to: preferred,
             because: [
                 .topology(
-                    "\(preferred) is the preferred leader"
+                    reason
                         + (isChosen
                             ? ""
                             : "; this step is skipped if \(preferred) is not the synchronous standby by then")

@@ -81,7 +81,8 @@ extension Checks {
             return service.isPresent
                 && told[name].map { !service["environment"][$0].isPresent } ?? (name == "realtime")
         }
-        guard !names.isEmpty else { return }
+        // On public addresses, `publicAddresses` reports an error instead.
+        guard !names.isEmpty, !desired.usesPublicAddresses else { return }
         warn(
             view.keyMark,
             "\(names.joined(separator: ", ")) would connect without TLS, but"

@@ -112,6 +112,11 @@ extension Desired {
         }
     }
 
+    /// If the manifest says who needs TLS, the members enforce that, and HAProxy has no rules of its own.
+    func decidesOnTLS(_ address: ContainerAddress) -> Bool {
+        address.service != HAProxy.service || leavesPlainConnections
+    }
+
     /// The manifest leaves it to Matriarch who may connect without TLS.
     var leavesPlainConnections: Bool {
         postgres.environment[PlainConnections.variable] == nil
