@@ -22,8 +22,11 @@ struct SchemaTests {
         let tree = try YAMLText.parse(bytes).get()
         var coverage = Coverage()
         coverage.visit(.object(ManifestShape.root(Components.known)), [tree], path: "")
-        // These stand in comments: the first excludes the other keys there, and the second is temporary.
-        #expect(coverage.missing().filter { !$0.hasPrefix(".migration") } == [".etcd.endpoints"])
+        // These stand in comments: a migration is temporary, and each of the others excludes a key beside it.
+        #expect(
+            coverage.missing().filter { !$0.hasPrefix(".migration") } == [
+                ".etcd.endpoints", ".rollout.preferredZone",
+            ])
         for key in Migration.keys {
             #expect(String(decoding: bytes, as: UTF8.self).contains("#   \(key.name):"))
         }

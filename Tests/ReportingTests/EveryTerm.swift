@@ -45,7 +45,7 @@ extension Scenario {
         .task(SetDataAside(member: "postgres-1")),
         .task(
             DropRollbackSlot(
-                member: "patroni2",
+                member: "postgres-2",
                 request: MigrationRequest(
                     Migration(source: "old"), in: topology.desired, secrets: Secrets()))),
         .task(RecordMigration(record: MigrationRecord(database: "shop"), node: "hil-1")),

@@ -105,7 +105,7 @@ struct TaskTests {
                 "tools: install on hil-1",
                 "write state/maintenance.json on hil-1", "clear the leader state of shop on hil-1",
                 "move the data of postgres-1 aside on hil-1",
-                "write state/migration.json on hil-1",
+                "drop the rollback's slot on hil-2", "write state/migration.json on hil-1",
                 "migration: move writes from the source to the cluster on hil-1",
                 "check that spilo-18:1 has PostgreSQL 17, 18 and the extensions on hil-1",
                 "run pg_upgrade --check for PostgreSQL 18 on hil-1",
