@@ -57,7 +57,7 @@ right: Zones survive an import, and verify checks each of them.
 cluster.yaml:
   nodes: { a: { zone: fsn1 }, b: { zone: fsn1 }, c: { zone: ash } }
 world: { applied: cluster.yaml }
-run: sh -c 'matriarch import root@192.0.2.1 --yes -o found.yaml; cat found.yaml; matriarch verify cluster.yaml'
+run: sh -c 'matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes -o found.yaml; cat found.yaml; matriarch verify cluster.yaml'
 has: ["zone: ash", "no +the cluster survives the loss of zone fsn1", "ok +the cluster survives the loss of zone ash", "ok +timeouts allow .* a–b", "ok +large packets from a"]
 exit: 1
 ---
