@@ -62,14 +62,14 @@ final class VirtualTime: TaskExecutor, Timekeeper {
     /// nothing waits for ever.
     ///
     /// - Returns: `nil` when everything waits for something that will not come: nothing sleeps and
-    ///   nothing can run, or two days have passed.
+    ///   nothing can run, or a week has passed. A command that hangs can use up a day for each attempt.
     func run<Result: Sendable>(_ body: @escaping @Sendable () async -> Result) -> Result? {
         let result = Outcome<Result>()
         Task(executorPreference: self) {
             let value = await body()
             result.value.withLock { $0 = value }
         }
-        let end = now + .seconds(2 * 86400)
+        let end = now + .seconds(7 * 86400)
         while true {
             if let job = nextJob() {
                 unsafe job.runSynchronously(on: asUnownedTaskExecutor())

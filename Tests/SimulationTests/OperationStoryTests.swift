@@ -51,6 +51,11 @@ struct OperationStoryTests {
         #expect(try await problems(of: OperationStory(seed: 426)) == [])
     }
 
+    @Test("finish an upgrade whose command hangs twice, each time until its limit of a day")
+    func longHangs() async throws {
+        #expect(try await problems(of: OperationStory(seed: 1386)) == [])
+    }
+
     /// Somebody starts a member in the middle of the command.
     @Test("violate S16 without the guard that all members are down")
     func guardIsNeeded() async throws {
