@@ -23,7 +23,7 @@ struct Builder {
             etcd: etcd(root["etcd"]), postgres: postgres(root["postgres"]), components: components,
             services: supabase() + services(), rollout: rollout(root["rollout"]),
             secretsFile: root["secretsFile"].text, dnsName: root["dnsName"].text)
-        desired.requireTLSOnPublicAddresses()
+        desired.adaptPartsToNetwork()
         for part in desired.components.all { part.add(to: &desired.postgres) }
         return desired
     }

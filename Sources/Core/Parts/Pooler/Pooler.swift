@@ -28,6 +28,8 @@ package struct Pooler: Component {
     package var whenBusy = WhenBusy.goOn
     package var environment: [String: Template] = [:]
     package var resources = Resources()
+    /// The manifest's `spansRegions`: the leader may be far away, so a login may take longer.
+    var spansRegions = false
 
     /// What a switchover does where clients cannot be held, as a transaction does not end.
     package enum WhenBusy: String, CaseIterable, Sendable {

@@ -119,7 +119,7 @@ extension Pooler {
     /// It logs in as a client does, which also asks the leader for a password. A hold would keep that waiting.
     private var look: String {
         // A first login needs two server connections, of eight round trips each.
-        let seconds = 5
+        let seconds = spansRegions ? 5 : 2
         return """
             console() {
               timeout 3 psql -X -q -w -A -P footer=off -h \(PoolerText.scratch) -p "$1" -U pgbouncer \

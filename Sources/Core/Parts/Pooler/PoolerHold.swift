@@ -73,20 +73,20 @@ struct PoolerPause {
         "SELECT extract(epoch FROM pg_postmaster_start_time()) WHERE NOT pg_is_in_recovery()"
 
     func hold(on node: NodeName) -> Hold {
-        hold(on: node, by: "\(pause)\n\(complain)", within: .seconds(12))
+        hold(on: node, by: "\(pause)\n\(complain)", within: .seconds(6))
     }
 
     /// Ends the sessions whose transactions are in the way.
     func holdByForce(on node: NodeName) -> Hold {
         hold(
-            on: node, by: "\(pause)\n\(endTransactions)\n\(complain)", within: .seconds(18))
+            on: node, by: "\(pause)\n\(endTransactions)\n\(complain)", within: .seconds(12))
     }
 
     private func hold(on node: NodeName, by take: String, within limit: Duration) -> Hold {
         var hold = Hold(
             "clients wait at the pooler", on: node, take: inside(take),
             release: inside(settle + resume),
-            limit: limit)
+            limit: limit + .seconds(spansRegions ? 6 : 0))
         hold.end = Hold.End(
             query: Query(Script(preluded: inside(lookForEnd), limit: .seconds(15))),
             longest: .seconds(longest))

@@ -18,8 +18,10 @@ extension Desired {
         [TLS.service, Firewall.service].filter { components.declared($0) == nil }.map(\.rawValue)
     }
 
-    mutating func requireTLSOnPublicAddresses() {
+    /// Sets what the parts derive from the servers' addresses and zones.
+    mutating func adaptPartsToNetwork() {
         if usesPublicAddresses { components[TLS.self]?.isRequired = true }
+        if spansRegions { components[Pooler.self]?.spansRegions = true }
     }
 
     /// Whether the servers may be far apart. Timeouts then allow for round trips of up to 250 ms.
