@@ -108,7 +108,7 @@ extension Observed {
             }
             guard let task = task as? LoadFirewall, let rules = task.rules else { continue }
             write([rules.file(of: look.topology.desired)], on: task.node)
-            tellOfFirewall(["unit", "table", "intact"], on: task.node)
+            tellOfFirewall(["unit", "drop-in", "table", "intact"], on: task.node)
         }
     }
 

@@ -10,7 +10,7 @@ extension Firewall {
                 concerns.tell(
                     code: .firewallNotLoaded, .firewall, .critical, of: .server(node),
                     "\(node) \(lack)", remedy: again)
-            } else if !answer.isLoadedAtBoot {
+            } else if !answer.isLoadedAtBoot(for: concerns.situation.desired) {
                 concerns.tell(
                     code: .firewallNotPersistent, .firewall, .warning, of: .server(node),
                     "\(node) would not load its firewall rules after a reboot",

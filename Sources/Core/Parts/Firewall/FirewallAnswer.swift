@@ -2,19 +2,23 @@
 struct FirewallAnswer: Equatable {
     /// Those in our file there.
     var rules: FirewallRules?
-    /// Words of the script: `nft`, `systemd`, `unit`, `table`, `intact`, `no-copies`, `ssh:PORT`, and the
-    /// firewalls of others.
+    /// Words of the script: `nft`, `systemd`, `unit`, `drop-in`, `table`, `intact`, `no-copies`, `ssh:PORT`,
+    /// and the firewalls of others.
     private var found: Set<String>
 
     var hasProgram: Bool { found.contains("nft") }
     var hasServiceManager: Bool { found.contains("systemd") }
-    var isLoadedAtBoot: Bool { found.contains("unit") }
     var others: [String] { ["ufw", "firewalld", "nftables.service"].filter(found.contains) }
     /// Docker has no restored copy there, not even a stopped one. Asked only while the rules close their ports.
     var hasNoCopies: Bool { found.contains("no-copies") }
     /// The ports in the range for restored copies that the SSH server listens on.
     var sshPorts: [UInt16] {
         found.filter { $0.hasPrefix("ssh:") }.compactMap { UInt16($0.dropFirst(4)) }
+    }
+
+    /// On public addresses, Docker also has to refuse to start without the rules.
+    func isLoadedAtBoot(for desired: Desired) -> Bool {
+        found.contains("unit") && (found.contains("drop-in") || !desired.usesPublicAddresses)
     }
 
     /// Why the rules of its file are not in force, after the server's name; `nil`: they are.
@@ -78,6 +82,7 @@ struct FirewallAnswer: Equatable {
             [ ! -d /run/systemd/system ] || echo systemd
             wanted=/etc/systemd/system/multi-user.target.wants
             [ ! -e "$wanted/$table.service" ] || echo unit
+            [ ! -e "/etc/systemd/system/docker.service.d/$table.conf" ] || echo drop-in
             [ ! -e $wanted/firewalld.service ] || echo firewalld
             [ ! -e /etc/systemd/system/sysinit.target.wants/nftables.service ] || echo nftables.service
             command -v nft > /dev/null || exit 0

@@ -95,7 +95,8 @@ struct FirewallStage: Stage {
             return [.field(change.path, from: change.old, to: change.new)]
         }
         if let lack = server.answer.lack { return [.broken("\(server.name) \(lack)")] }
-        return server.answer.hasServiceManager && !server.answer.isLoadedAtBoot
+        return server.answer.hasServiceManager
+            && !server.answer.isLoadedAtBoot(for: situation.desired)
             ? [.broken("\(server.name) would not load its firewall rules after a reboot")] : []
     }
 
