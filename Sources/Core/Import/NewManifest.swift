@@ -142,41 +142,13 @@ private struct NewDraft {
     }
 
     private mutating func findAddresses() {
-        guard nodes.contains(where: { NetworkAddress($0.address) != .privateNetwork }) else {
-            // Without a private address the database would answer at the public one, too.
-            let isReachedFromOutside = sight.facts.values.contains { facts in
-                facts.addresses.contains { NetworkAddress($0.text) == .everyones }
-            }
-            guard isReachedFromOutside else { return }
-            return addresses = Dictionary(uniqueKeysWithValues: nodes.map { ($0.name, $0.address) })
+        do {
+            let found = try ServerAddresses(of: nodes, sight.facts, hasRoot: hasTLS)
+            (addresses, features.usesPublicAddresses) = (found.toDeclare, found.arePublic)
+        } catch {
+            problems += error.problems
         }
-        var found = sight.facts.privateAddresses(of: nodes)
-        if found.isEmpty, nodes.count > 1 { found = publicAddresses() }
-        addresses = found.filter { name, address in
-            nodes.first { $0.name == name }?.address != address
-        }
-    }
-
-    /// Docker can publish ports only on an address that the server itself has.
-    private mutating func publicAddresses() -> [NodeName: String] {
-        var found: [NodeName: String] = [:]
-        for node in nodes {
-            // A server without the program ip reports no addresses.
-            let reported = (sight.facts[node.name]?.addresses ?? []).map(\.text)
-            let own = (reported.isEmpty ? [node.address] : reported)
-                .filter { NetworkAddress($0) == .everyones && !$0.holds(":") }
-            found[node.name] = own.first { $0 == node.address } ?? own.first
-        }
-        guard found.count == nodes.count, hasTLS else {
-            problems.append(
-                "the servers have no private network in common, and "
-                    + (found.count == nodes.count
-                        ? "public addresses require TLS and a firewall. Log in as root, or add --sudo"
-                        : "not all of them have a public IPv4 address. Use your provider's private network, or a VPN such as WireGuard")
-            )
-            return [:]
-        }
-        features.usesPublicAddresses = true
+        guard features.usesPublicAddresses else { return }
         notes.append(
             "the servers have no private network, so they connect over their public addresses."
                 + " The manifest requires TLS and enables the firewall (docs/regions.md)")
@@ -187,7 +159,6 @@ private struct NewDraft {
         if features.hasSupabase {
             notes.append("Supabase's Realtime is left out, because it cannot connect with TLS")
         }
-        return found
     }
 
     /// The indices of the servers, with one server of each zone before any second.
