@@ -24,7 +24,7 @@ def main():
     parser.add_argument("device")
     parser.add_argument("paths", nargs="+", metavar="FROM,TO,MILLISECONDS")
     parser.add_argument("--loss", type=float, default=0, metavar="PERCENT")
-    parser.add_argument("--mtu", type=int, default=1500, help="drop larger packets without an ICMP message")
+    parser.add_argument("--mtu", type=int, default=1500, help="silently drop larger packets between servers")
     chosen = parser.parse_args()
     delays = {}
     for path in chosen.paths:
@@ -39,7 +39,9 @@ def main():
             for _ in range(64):
                 frame = os.read(device, 2048)
                 delay = delays.get(frame[26:34])
-                if delay is not None and len(frame) - 14 <= chosen.mtu and random.random() * 100 >= chosen.loss:
+                # Only paths between servers are listed in both directions.
+                fits = len(frame) - 14 <= chosen.mtu or frame[30:34] + frame[26:30] not in delays
+                if delay is not None and fits and random.random() * 100 >= chosen.loss:
                     heapq.heappush(waiting, (time.monotonic() + delay, next(numbers), frame))
         except BlockingIOError:
             pass
