@@ -12,6 +12,10 @@ extension LabTests {
         private func prepare(scale: Int) throws -> Manifest {
             _ = try DefaultCluster.running()
             try sourceServer("start", "\(scale)")
+            return try declareMigration()
+        }
+
+        private func declareMigration() throws -> Manifest {
             try DefaultCluster.command(
                 "psql", "--", "-c",
                 "drop schema if exists matriarch_migration cascade; drop table if exists public.orders,"
@@ -160,6 +164,56 @@ extension LabTests {
             #expect(try writableSides() == ["source"])
             try waitForPoolers()
             try DefaultCluster.apply(try Manifest("lab-default"))
+        }
+
+        @Test("another Matriarch cluster is the source of a major upgrade")
+        func otherCluster() throws {
+            _ = try DefaultCluster.running()
+            try Lab.lab("up", "one")
+            try Lab.lab("reset", "one")
+            defer { _ = try? Lab.lab("down", "one") }
+            let old = try startOldCluster()
+            try DefaultCluster.apply(
+                try declareMigration().replacing(
+                    "clients: [172.30.0.1]", "clients: [172.30.0.1, 172.30.0.20]"),
+                "--accept", "open-ports")
+            try DefaultCluster.command("migrate start", "--yes", "--accept", "replica-identity")
+            try waitForPoolers()
+            for (command, version) in [("cutover", "17"), ("rollback", "15"), ("cutover", "17")] {
+                try DefaultCluster.command("migrate verify")
+                let load = try Pgbench()
+                defer { load.cancel() }
+                try DefaultCluster.command("migrate \(command)", "--yes")
+                try load.finish("\(command) between two clusters")
+                #expect(try DefaultCluster.sql("show server_version").output.hasPrefix(version))
+            }
+            try DefaultCluster.command("migrate verify")
+            try DefaultCluster.command("migrate finish", "--yes")
+            try DefaultCluster.apply(try Manifest("lab-default"))
+            #expect(try DefaultCluster.sql("table orders", as: "reports").status == 0)
+            #expect(try Matriarch.run("plan", old, "--detailed-exitcode").status == 0)
+        }
+
+        /// Creates the cluster with pgbench's tables, makes it the source, and returns the path of its manifest.
+        private func startOldCluster() throws -> String {
+            let path = Repository.root.appending(path: "Tests/Lab/source-cluster.yaml").path
+            let applied = try Matriarch.run("apply", path, "--yes")
+            try #require(applied.status == 0, "\(applied.text)")
+            let login = try DefaultCluster.login(of: "app").merging([
+                "PGHOST": "172.30.0.20", "PGPORT": "5000", "PGSSLMODE": "require",
+                "PGSSLROOTCERT": "",
+            ]) { $1 }
+            let orders = "create table orders (id bigserial primary key, note citext)"
+            for (program, options) in [("pgbench", ["-iq", "-s2"]), ("psql", ["-Xc", orders])] {
+                let outcome = try run(program, options, environment: login)
+                try #require(outcome.status == 0, "\(outcome.text)")
+            }
+            let password = try #require(try Lab.secrets()["PGPASSWORD_SUPERUSER"])
+            for file in ["source.url", "source-admin.url"] {
+                try "postgresql://postgres:\(password)@172.30.0.20:5000/crm?sslmode=require".write(
+                    to: Repository.state.appending(path: file), atomically: true, encoding: .utf8)
+            }
+            return path
         }
 
         /// Runs a subcommand, and sends it SIGKILL some time after a line that announces `step`.
