@@ -12,7 +12,7 @@ struct PublicAddressTests {
         var world = try converged {
             for index in 0..<3 { $0.nodes[index].address = "203.0.113.1\(index)" }
             $0.postgres.environment[PlainConnections.variable] = "false"
-            $0.components.add(Firewall(View(nil, at: YAMLMark(line: 1, column: 1))))
+            $0.components.add(Firewall(View(nil, at: .start)))
         }
         world.observed.tellOfFirewall(words, on: "node-1")
         return world

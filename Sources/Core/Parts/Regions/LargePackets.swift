@@ -21,16 +21,22 @@ package enum LargePackets {
                 let url = Endpoint(
                     place.host, place.ports.patroni, scheme: place.usesTLS ? "https" : "http"
                 ).url
-                let options = (place.usesTLS ? TLS.curlOptions : []) + [url + "/liveness"]
+                let plain = Endpoint(place.host, place.ports.patroni, scheme: "http").url
+                let options = [plain] + (place.usesTLS ? TLS.curlOptions : []) + [url + "/liveness"]
                 return
                     "send \(index) \(try options.map(ShellWord.quote).joined(separator: " ")) &\n"
             }
             return """
+                ask() {
+                  docker exec \(try ShellWord.quote(container)) curl -q -g -s -o /dev/null \
+                --noproxy '*' -w '%{time_connect}' "$@"
+                }
                 send() {
-                  index=$1 status=0
-                  shift
-                  said=$(docker exec \(try ShellWord.quote(container)) curl -q -g -s -o /dev/null \
-                --noproxy '*' -m 10 -w '%{time_connect}' -H "X-Padding: $(printf %0\(bytes)d 0)" "$@") || status=$?
+                  index=$1 plain=$2 status=0
+                  shift 2
+                  said=$(ask -m 10 -H "X-Padding: $(printf %0\(bytes)d 0)" "$@") || status=$?
+                  # If the TLS handshake stalls, curl does not report that it has connected.
+                  [ $status != 28 ] || said=$(ask -m 3 "$plain") || :
                   echo "$index $status $said"
                 }
                 \(requests.joined())wait
