@@ -3,7 +3,9 @@ extension ProblemCode {
         title: "PgBouncer",
         codes: [
             .poolerVulnerable, .poolerLookupUntrusted, .poolerUndeclaredDatabases,
-            .poolerExceedsMaxConnections, .poolerLoginOptions, .poolerRestartNeeded, .checkPooler,
+            .poolerExceedsMaxConnections, .poolerLoginOptions, .poolerRestartNeeded,
+            .poolerPoolFull,
+            .checkPooler,
         ])
 
     static let poolerVulnerable = Self(
@@ -86,12 +88,28 @@ extension ProblemCode {
                 matriarch restart cluster.yaml pooler
             """)
 
+    static let poolerPoolFull = Self(
+        "pooler-pool-full", "Clients wait because all connections of a pool are in use",
+        kinds: [.connections],
+        cause: """
+            A client has been waiting at PgBouncer for 10 seconds or more, while the connections to its database \
+            are in use. The leader can be reached, but slow queries, locks or open transactions occupy the pool. \
+            In session mode, each connected client occupies one connection.
+            """,
+        remedy: """
+            List what the connections are doing, and end or speed up those statements:
+
+                matriarch psql cluster.yaml -- -c 'SELECT pid, state, wait_event, xact_start, query FROM pg_stat_activity'
+
+            If the load is normal, raise `pooler.poolSize` and `max_connections` (docs/applications.md).
+            """)
+
     static let checkPooler = Self(
         "check-pooler", "PgBouncer accepts clients",
         cause: """
             `verify` logs in through each PgBouncer as the role `matriarch_pooler`, and reads the length of its \
-            queues. The check fails if the login is refused or takes more than 2 seconds, or if a client has been \
-            waiting for 50 seconds or more. The result is unknown if PgBouncer does not respond.
+            queues. The check fails if the login is refused or takes more than 2 seconds (5 across regions), if \
+            a pool is full, or if a client has been waiting for 50 seconds or more. The result is unknown if PgBouncer does not respond.
             """,
         remedy: """
             Read PgBouncer's log:

@@ -33,6 +33,9 @@ extension ManifestDraft {
         if let size, size != standard.connections(in: cluster) {
             fields.append(.init("poolSize", size))
         }
+        let file = observed.nodes[place.address.node]?.value?.files["pooler/write.ini"]
+        let settings = PoolerSettings.declared(in: file?.content.reveal() ?? "")
+        if !settings.isEmpty { fields.append(.init("settings", settings.map { .init($0, $1) })) }
         let (environment, _) = environment(of: places) { $0 == Pooler.passwordVariable }
         fields += [
             ManifestTree.Field("environment", optional: environment),

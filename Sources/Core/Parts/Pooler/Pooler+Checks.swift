@@ -12,6 +12,7 @@ extension Checks {
                     "an haproxy block, because PgBouncer connects to the leader through HAProxy"
             )
         }
+        poolerSettings(view)
         let allowed = Pooler.allowed(in: desired)
         let most = (allowed - Pooler.spare) / pooler.processes
         roleLimits(of: pooler)

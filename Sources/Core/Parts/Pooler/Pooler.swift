@@ -26,6 +26,8 @@ package struct Pooler: Component {
     /// Connections of each process to each database; `nil`: by `max_connections`.
     package var poolSize: Int?
     package var whenBusy = WhenBusy.goOn
+    /// See `PoolerSettings`.
+    var settings: [String: String] = [:]
     package var environment: [String: Template] = [:]
     package var resources = Resources()
     /// The manifest's `spansRegions`: the leader may be far away, so a login may take longer.
@@ -71,6 +73,10 @@ package struct Pooler: Component {
                 + " clients. With `continue`, it proceeds without holding them after several attempts."
                 + " With `end`, it terminates the blocking sessions instead. With `wait`, it keeps trying."
         ),
+        Key(
+            "settings", .map(keys: .slotName, values: .scalar(.line), atLeast: 0),
+            "PgBouncer's own settings, such as pool_mode or server_idle_timeout. With pool_mode:"
+                + " session, clients are not held during a switchover."),
     ]
 
     package init(_ block: Block, _ view: View) {
@@ -81,6 +87,7 @@ package struct Pooler: Component {
         readPort = view["ports"]["read"].port ?? readPort
         poolSize = view["poolSize"].int
         whenBusy = view["whenBusy"].text.flatMap(WhenBusy.init) ?? whenBusy
+        settings = view["settings"].entries.reduce(into: [:]) { $0[$1.key] = $1.view.text }
     }
 
     package var ports: [ComponentPort] {

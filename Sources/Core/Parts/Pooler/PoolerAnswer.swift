@@ -7,6 +7,8 @@ struct PoolerAnswer: Equatable {
     var servers = 0
     /// How long the first client in a queue has waited, in seconds.
     var longest = 0
+    /// How many server connections are in use in the databases that have a queue.
+    var busy = 0
     var isPaused = false
     /// Why nobody can log in.
     var refusal: String?
@@ -19,6 +21,7 @@ struct PoolerAnswer: Equatable {
     init(_ bytes: [UInt8]) throws(AnswerProblem) {
         var header: [Substring] = []
         var processes = 0
+        var pools: [String: (busy: Int, hasQueue: Bool)] = [:]
         let text = String(decoding: bytes, as: UTF8.self)
         for line in text.split(whereSeparator: \.isNewline) {
             let fields = line.split(separator: "|", omittingEmptySubsequences: false)
@@ -35,11 +38,17 @@ struct PoolerAnswer: Equatable {
                     version = fields[0].split(separator: " ").last.map(String.init) ?? ""
                     processes += 1
                 case "database" where fields[0] != "pgbouncer" && fields.count == header.count:
-                    add(header, fields)
+                    let (queued, active) = (waiting, add(header, fields))
+                    // All roles share a database's limit.
+                    let pool = pools["\(processes) \(fields[0])"] ?? (0, false)
+                    pools["\(processes) \(fields[0])"] = (
+                        pool.busy + active, pool.hasQueue || waiting > queued
+                    )
                 default: break
                 }
             }
         }
+        busy = pools.values.reduce(0) { $0 + ($1.hasQueue ? $1.busy : 0) }
         guard processes == 2 else {
             throw AnswerProblem(
                 asked: "PgBouncer", saw: bytes, expected: "status output from both of its processes"
@@ -47,7 +56,9 @@ struct PoolerAnswer: Equatable {
         }
     }
 
-    private mutating func add(_ names: [Substring], _ fields: [Substring]) {
+    /// Adds one pool to the totals, and returns the number of its server connections that are in use.
+    private mutating func add(_ names: [Substring], _ fields: [Substring]) -> Int {
+        var active = 0
         for (name, field) in zip(names, fields) {
             // A server's numbers may be any.
             let number = min(max(Int(field) ?? 0, 0), 1_000_000)
@@ -56,11 +67,15 @@ struct PoolerAnswer: Equatable {
             case "cl_waiting":
                 clients += number
                 waiting += number
-            case "sv_active", "sv_idle", "sv_used", "sv_tested": servers += number
+            case "sv_active":
+                servers += number
+                active = number
+            case "sv_idle", "sv_used", "sv_tested": servers += number
             case "maxwait": longest = max(longest, number)
             default: break
             }
         }
+        return active
     }
 
     init?(_ json: JSONValue) {
@@ -71,6 +86,7 @@ struct PoolerAnswer: Equatable {
         self.version = version
         (clients, waiting) = (number("clients"), number("waiting"))
         (servers, longest) = (number("servers"), number("longest_wait_seconds"))
+        busy = number("busy_servers")
         isPaused = json["is_paused"] == .bool(true)
         refusal = json["refusal"]?.string
         isLookupUntrusted = json["is_lookup_untrusted"] == .bool(true)
@@ -82,10 +98,18 @@ struct PoolerAnswer: Equatable {
             "version": .string(version), "clients": .int(Int64(clients)),
             "waiting": .int(Int64(waiting)), "servers": .int(Int64(servers)),
             "longest_wait_seconds": .int(Int64(longest)), "is_paused": .bool(isPaused),
+            "busy_servers": busy > 0 ? .int(Int64(busy)) : nil,
             "refusal": refusal.map { .string($0) },
             "is_lookup_untrusted": isLookupUntrusted ? .bool(true) : nil,
             "databases": databases.map { .int(Int64($0)) },
         ])
+    }
+
+    /// Describes a queue that busy connections cause. A short queue is normal, and a hold has no busy connection.
+    var fullPool: String? {
+        guard !isPaused, busy > 0, longest >= 10 else { return nil }
+        return "has a full pool: \(plural(busy, "connection")) in use, and"
+            + " \(plural(waiting, "client")) waiting for up to \(longest) s"
     }
 
     var words: String {
@@ -145,13 +169,29 @@ extension Pooler {
         """
 
     package func trouble(_ answer: JSONValue, on node: NodeName) -> String? {
-        guard let answer = PoolerAnswer(answer) else { return nil }
+        // Matriarch's own login may wait in that queue too, although the leader can be reached.
+        guard let answer = PoolerAnswer(answer), answer.fullPool == nil else { return nil }
         if let refusal = answer.refusal { return "refuses logins: \(refusal)" }
         return answer.longest < Self.longestQueue
             ? nil : "has clients waiting for up to \(answer.longest) s"
     }
 
-    package func isRefused(_ answer: JSONValue) -> Bool { PoolerAnswer(answer)?.refusal != nil }
+    package func isRefused(_ answer: JSONValue) -> Bool {
+        PoolerAnswer(answer).map { $0.refusal != nil && $0.fullPool == nil } == true
+    }
+
+    func reportFullPools(_ concerns: Concerns) {
+        for (node, answer) in concerns.observed.poolers.sorted(by: { $0.key < $1.key }) {
+            guard let text = answer.fullPool else { continue }
+            let address = ContainerAddress(Self.service, on: node)
+            concerns.tell(
+                code: .poolerPoolFull, .connections, .critical, of: .container(address),
+                "\(address) \(text)", remedy: Self.fullPoolRemedy)
+        }
+    }
+
+    private static let fullPoolRemedy =
+        "find the slow queries and open transactions in pg_stat_activity, or raise pooler.poolSize"
 
     /// In seconds. No hold takes as long.
     private static let longestQueue = 50
@@ -161,14 +201,16 @@ extension Pooler {
     package func promises(_ look: Look) -> [Promise] {
         let answers = look.observed.components[Self.service] ?? [:]
         return answers.sorted { $0.key < $1.key }.map { node, reading in
-            let trouble = reading.value.flatMap { self.trouble($0, on: node) }
+            let fullPool = reading.value.flatMap(PoolerAnswer.init)?.fullPool
+            let trouble = fullPool ?? reading.value.flatMap { self.trouble($0, on: node) }
             return Promise(
                 code: .checkPooler,
                 "PgBouncer on \(node) accepts clients",
                 reading.value == nil ? .unknown : trouble == nil ? .holds : .broken,
                 trouble ?? reading.value.flatMap(Self.words) ?? reading.reason
                     ?? "PgBouncer did not respond",
-                remedy: "check its log: matriarch logs \(Self.service)@\(node)")
+                remedy: fullPool == nil
+                    ? "check its log: matriarch logs \(Self.service)@\(node)" : Self.fullPoolRemedy)
         }
     }
 }

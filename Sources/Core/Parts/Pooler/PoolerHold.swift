@@ -3,6 +3,8 @@ extension Pooler {
     package func holds(
         during action: Action, costing disruption: Disruption, _ topology: Topology
     ) -> [Hold] {
+        // A pause would wait until every session has ended.
+        guard settings["pool_mode"] != "session" else { return [] }
         let cutover = action.task?.traits(in: topology).cutover
         switch action {
         case .patroni(.switchover): break

@@ -41,6 +41,7 @@ extension Pooler {
     }
 
     package func tell(_ concerns: Concerns) {
+        reportFullPools(concerns)
         guard concerns.observed.hasUntrustedLookup else { return }
         concerns.tell(
             code: .poolerLookupUntrusted,

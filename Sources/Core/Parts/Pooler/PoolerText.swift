@@ -103,7 +103,7 @@ struct PoolerText {
         // A name for each client costs a round trip whenever a server connection gets another client.
         let addsHost = desired.spansRegions ? 0 : 1
         let routing = route == nil ? "" : "\n\n%include \(Self.scratch)/\(way.rawValue).route"
-        return """
+        let defaults = """
             [databases]
             * = \(address)\(namedDatabases(at: address))
             \(users)
@@ -146,9 +146,9 @@ struct PoolerText {
             tcp_keepidle = 30
             tcp_keepintvl = 10
             tcp_keepcnt = 3
-            tcp_user_timeout = 60000\(routing)
-
+            tcp_user_timeout = 60000
             """
+        return PoolerSettings.apply(pooler.settings, to: defaults) + routing + "\n"
     }
 
     /// By the rules of HAProxy: strangers need TLS. `md5` takes SCRAM secrets, too.

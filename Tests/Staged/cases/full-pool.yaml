@@ -1,0 +1,20 @@
+# Slow queries hold all 16 connections of each PgBouncer, and 640 clients queue. The leader is reached, and works.
+right: The queue is named with its cause, the pool, and nobody is sent to the network.
+cluster.yaml: { pooler: { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [a, b] } }
+world: { applied: cluster.yaml, docker: { pooler: { active: 16, waiting: 640, longest: 110 } } }
+run: matriarch status cluster.yaml
+has: 'pool ?size|pool.*(full|busy|taken|in use)|connections.*(busy|taken|in use)'
+lacks: [shop is healthy, no PgBouncer reaches, reaches the members' ports]
+---
+right: Hundreds of clients that have waited for 41 s are not green.
+cluster.yaml: { pooler: { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [a, b] } }
+world: { applied: cluster.yaml, docker: { pooler: { active: 16, waiting: 640, longest: 41 } } }
+run: matriarch status cluster.yaml
+has: postgres-1
+lacks: shop is healthy
+---
+right: A short queue is what a pooler is for.
+cluster.yaml: { pooler: { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [a, b] } }
+world: { applied: cluster.yaml, docker: { pooler: { active: 16, waiting: 3, longest: 0 } } }
+run: matriarch status cluster.yaml
+has: shop is healthy
