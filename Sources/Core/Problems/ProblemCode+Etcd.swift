@@ -2,7 +2,8 @@ extension ProblemCode {
     static let etcd = Topic(
         title: "etcd",
         codes: [
-            .etcdMemberUnhealthy, .etcdMemberNotListed, .externalEtcdUnhealthy,
+            .etcdMemberUnhealthy, .etcdMemberNotListed, .etcdMemberInAnotherCluster,
+            .externalEtcdUnhealthy,
             .etcdDatabaseNearlyFull, .etcdDatabaseFull, .etcdCompactionDisabled, .etcdJoinDeferred,
             .etcdAllDataLost, .etcdDataDirectoryStale, .etcdMemberListsDiffer,
             .etcdMemberNameMismatch, .etcdPeerAddressInUse, .etcdPeerAddressChanged,
@@ -133,6 +134,19 @@ extension ProblemCode {
             """,
         remedy: """
             Remove the member's container, empty the directory that the message names, and apply again.
+            """)
+
+    static let etcdMemberInAnotherCluster = Self(
+        "etcd-member-in-another-cluster", "An etcd member belongs to another cluster",
+        kinds: [.etcd],
+        cause: """
+            The member's list of members has nothing in common with that of the majority. It was probably started \
+            with an empty data directory as a cluster of its own. It reports that it is healthy, but does not count \
+            toward the quorum, and a Patroni that connects to it does not see the leader.
+            """,
+        remedy: """
+            On that member's server, remove its container and its data volume with `docker rm -f` and \
+            `docker volume rm`. Then run `matriarch apply`, which adds the member again.
             """)
 
     static let etcdMemberListsDiffer = Self(

@@ -26,6 +26,13 @@ extension Concerns {
                     remedy: remedy(container, name.rawValue))
             }
             switch observed.etcd[name] {
+            case .known where isInAnotherCluster(name):
+                tell(
+                    code: .etcdMemberInAnotherCluster, .etcd, level, of: object,
+                    "\(name) belongs to another etcd cluster than the other members",
+                    remedy:
+                        "remove its container and its volume on \(member.node), and then run:"
+                        + " matriarch apply", comesBeforePlan: true)
             case .known(let answer) where answer.isHealthy: room(for: member)
             case .known(let answer) where answer.alarm == "NOSPACE":
                 tell(
@@ -55,6 +62,14 @@ extension Concerns {
                         ?? "does not answer: \(reading?.reason ?? "no reason given")")
             }
         }
+    }
+
+    /// A member that was started as a cluster of its own is healthy there, but shares no member ID with the majority.
+    private func isInAnotherCluster(_ name: EtcdName) -> Bool {
+        let lists = observed.etcd.compactMapValues { $0.value.map { Set($0.members.map(\.id)) } }
+        guard let own = lists[name], !own.isEmpty else { return false }
+        let strangers = lists.values.count { !$0.isEmpty && $0.isDisjoint(with: own) }
+        return strangers * 2 > situation.desired.etcd.members.count
     }
 
     /// It stops at its quota, and with it whatever needs etcd.
