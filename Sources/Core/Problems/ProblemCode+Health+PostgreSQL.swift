@@ -127,7 +127,8 @@ extension ProblemCode {
             """,
         remedy: """
             Replace the files that `ssl_cert_file` and `ssl_key_file` refer to, then reload \
-            PostgreSQL.
+            PostgreSQL. If it cannot read the new files, it logs `SSL configuration was not \
+            reloaded` and keeps serving the old certificate, which is the one that Matriarch checks.
             """)
 
     static let postgresEndOfLife = Self(

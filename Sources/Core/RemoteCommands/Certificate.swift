@@ -17,6 +17,10 @@ package struct Certificate: Equatable, Sendable, Codable {
             0:*"certificate "*) said=${said##*"certificate "}
                 # Spilo's name is found in a tenth of the time that x509 takes.
                 said=$(cd "$PGDATA" && { openssl asn1parse -in "$said" | grep -o spilo.example.org ||
+                    # After a failed reload, PostgreSQL still serves the certificate that it loaded before.
+                    { [ "$said" -nt postmaster.opts ] && timeout 2 openssl s_client -starttls postgres \
+                        -connect "127.0.0.1:$(sed -n 4p postmaster.pid)" </dev/null |
+                        openssl x509 -noout -subject -enddate -checkend 2592000 | grep .; } ||
                     openssl x509 -noout -subject -enddate -checkend 2592000 -in "$said"; }) ;;
             0:*) said=spilo.example.org ;;
             *) said= ;;

@@ -160,10 +160,11 @@ extension Concerns {
         tell(
             code: .customCertificateExpiring, .certificate,
             left.map { $0 < 3 * 86_400 } == true ? .critical : .warning,
-            of: .member(name.service), "the certificate of \(name) expires on \(end)",
+            of: .member(name.service),
+            "the certificate of \(name) \(left.map { $0 < 0 } == true ? "expired" : "expires") on \(end)",
             remedy:
                 "replace the files that ssl_cert_file and ssl_key_file point to on \(name), then reload"
-                + " PostgreSQL")
+                + " PostgreSQL. If they are new already, the log says why the reload failed")
     }
 }
 
