@@ -41,6 +41,8 @@ package struct ObservedContainer: Equatable, Sendable, Codable {
     package var stopTimeout: Int?
     /// Address on the project's network: the SSH tunnel's target when no port is published.
     package var address: String?
+    /// The range of the network that `address` is in; `nil` in observations of earlier versions.
+    package var subnet: String?
     /// Seconds since the epoch by the node's clock: `Created` and `State.StartedAt`.
     package var createdAt: Int64?
     package var startedAt: Int64?

@@ -132,6 +132,7 @@ package enum Planner {
         draft.tellOfUnusedParameters()
         draft.tellOfUndeclaredSettings()
         draft.tellOfUndeclaredSlots()
+        draft.reportAddressesInDockerRanges()
         draft.reportZones()
         draft.reportDistance()
     }

@@ -3,8 +3,22 @@ extension ProblemCode {
         title: "Firewall",
         codes: [
             .firewallNotLoaded, .firewallNotPersistent, .firewallUnreadable, .nftablesMissing,
-            .hostFirewallPresent, .ufwBlocksContainers, .checkFirewallLoaded, .checkFirewallPorts,
+            .hostFirewallPresent, .ufwBlocksContainers, .addressInDockerRange, .checkFirewallLoaded,
+            .checkFirewallPorts,
         ])
+
+    static let addressInDockerRange = Self(
+        "address-in-docker-range", "A declared address is inside Docker's own network",
+        cause: """
+            A server or a network in the `firewall` block has addresses that Docker uses for the project's network. \
+            The server sends its replies to these addresses into Docker's bridge, so their connections time out.
+            """,
+        remedy: """
+            Set `default-address-pools` in `/etc/docker/daemon.json` to a range that your network does not use. \
+            Existing networks keep their range, so do this on one server at a time: run `matriarch maintain`, \
+            restart Docker, run `docker compose down` (without `-v`) in the project directory, and then run \
+            `matriarch maintain --done` and `matriarch apply`.
+            """)
 
     static let firewallNotLoaded = Self(
         "firewall-not-loaded", "The firewall rules are not loaded", kinds: [.firewall],

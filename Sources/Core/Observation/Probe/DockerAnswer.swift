@@ -49,6 +49,7 @@ package enum DockerAnswer {
         let image = image ?? ImageDefaults()
         let hostname = config?["Hostname"]?.string ?? ""
         let health = health(config?["Healthcheck"])
+        let address = address(value, network: network ?? project + "_default")
         return ObservedContainer(
             id: id, service: ServiceName(service),
             managedBy: all[ClusterName.label].map { ClusterName($0) }, state: status,
@@ -65,7 +66,7 @@ package enum DockerAnswer {
             memory: bytes(host?["Memory"]), nanoCPUs: processors(host),
             sharedMemory: bytes(host?["ShmSize"]).flatMap { $0 == .mebibytes(64) ? nil : $0 },
             stopTimeout: config?["StopTimeout"]?.smallInteger,
-            address: address(value, network: network ?? project + "_default"),
+            address: address, subnet: subnet(value, around: address),
             createdAt: (value["Created"]?.string).flatMap(Moments.seconds(of:)),
             startedAt: (state?["StartedAt"]?.string).flatMap(Moments.seconds(of:)),
             finishedAt: [.exited, .dead].contains(status)
@@ -275,6 +276,15 @@ package enum DockerAnswer {
             timeout: value?["Timeout"]?.integer ?? 0,
             retries: value?["Retries"]?.smallInteger ?? 0,
             startPeriod: value?["StartPeriod"]?.integer ?? 0)
+    }
+
+    private static func subnet(_ value: JSONValue, around address: String?) -> String? {
+        let networks = value["NetworkSettings"]?["Networks"]?.object ?? [:]
+        guard let address,
+            let network = networks.values.first(where: { $0["IPAddress"]?.string == address }),
+            let length = network["IPPrefixLen"]?.smallInteger, length > 0
+        else { return nil }
+        return AddressRange("\(address)/\(length)")?.description
     }
 
     /// Where its node reaches it: on the cluster's network first.

@@ -51,7 +51,8 @@ extension Concerns {
         let wayBack = isOnItsWay ? nil : health[name].wayBack
         let usual =
             situation.hasLostEtcdAlone(name)
-            ? "check the network from \(member.node) to etcd; etcd itself is healthy"
+            ? "check the network from \(member.node) to etcd; etcd itself is healthy. A reload of"
+                + " the server's firewall can delete Docker's rules; in that case, restart Docker"
             : "check the log: matriarch logs \(name) --errors"
         tell(
             code: isOnItsWay ? .memberStarting : code, .replica, isOnItsWay ? .warning : .critical,
