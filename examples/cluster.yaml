@@ -129,7 +129,7 @@ postgres:
 
   # Optional. Databases and roles. Any that are not listed are left unchanged. `NAME: drop` drops one.
   databases:
-    orders: { owner: orders, extensions: [citext] }
+    orders: { owner: orders, locale: en_US.UTF-8, extensions: [citext] }
   roles:
     orders: { password: { secret: orders } }
     reports:
@@ -138,6 +138,10 @@ postgres:
       reads: [orders]                       # SELECT on all tables of these databases, including future tables
       writes: []                            # like `reads`, plus INSERT, UPDATE and DELETE
       memberOf: [pg_monitor]
+      createdb: false                       # PostgreSQL's role attributes; default: unchanged
+      createrole: false
+      replication: false
+      bypassrls: false
       tls: true                             # rejects this role's connections without TLS
       from: [198.51.100.0/24, servers]      # rejects all other sources; docs/applications.md explains `servers`
 
@@ -283,6 +287,7 @@ pooler:
   poolSize: 40
   # Optional. What a switchover does if a transaction does not finish: `continue`, `end` its session, or `wait`.
   whenBusy: continue
+  settings: { server_idle_timeout: 300 }            # optional; PgBouncer's own settings
   environment: { TZ: UTC }                          # optional
   resources: { memory: 256MiB, cpus: 1 }            # optional
 

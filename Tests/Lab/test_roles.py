@@ -58,6 +58,14 @@ class RoleTests(unittest.TestCase):
         self.refuses("reports", "table metric_helpers.spilos")
         self.assertEqual(self.lacking(), [])
 
+    def test_a_plan_sees_attributes_and_locales(self):
+        self.server.sql("postgres", "alter role web createdb bypassrls")
+        seen = self.look()
+        self.assertEqual([seen["roles"][name]["attributes"] for name in ("web", "shop")], [["createdb", "bypassrls"], []])
+        self.assertIn("superuser", seen["roles"]["postgres"]["attributes"])
+        self.assertEqual(seen["databases"]["shop"]["locale"], self.server.sql(
+            "shop", "select datcollate from pg_database where datname = 'shop'"))
+
     def test_the_first_table_of_another_role_is_noticed(self):
         self.server.sql("shop", "create role guest login", "create schema authorization guest")
         self.server.sql("shop", "create table guest.first ()", user="guest")
@@ -94,7 +102,7 @@ class RoleTests(unittest.TestCase):
 
     def test_a_password_that_was_set_by_hand_has_no_mark(self):
         seen = self.look()
-        self.assertEqual(seen["databases"]["shop"], {"owner": "shop", "given": ["pgcrypto"]})
+        self.assertEqual([seen["databases"]["shop"][key] for key in ("owner", "given")], ["shop", ["pgcrypto"]])
         self.assertEqual(seen["roles"]["web"], {"login": True, "inherits": True, "connections": 5,
                                                 "groups": ["writes:shop"], "given": ["writes:shop"]})
         self.assertIn("mark", seen["roles"]["shop"])

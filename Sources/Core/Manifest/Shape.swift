@@ -89,6 +89,8 @@ struct ObjectShape: Sendable {
     var allowsExtensions = false
     /// What to do where a text stands in its place.
     var insteadOfText: String?
+    /// What to do about keys that other tools have, by their names in lowercase and without underscores.
+    var hints: [String: String] = [:]
 
     /// Its keys, or the first few of many.
     var summary: String {

@@ -119,6 +119,10 @@ struct Validator {
             return name
         }
         let found = "unknown key \(entry.key.shown)\(place)"
+        if let hint = object.hints[entry.key.lowercased().filter { $0 != "_" }] {
+            add(entry.mark, found, hint: hint)
+            return nil
+        }
         let aliases = object.keys.compactMap(\.alias?.old)
         if let near = Suggestion.nearest(to: entry.key, in: names + aliases),
             let name = object.key(near)?.name
@@ -167,7 +171,9 @@ struct Validator {
             mismatch(node, shape, path, place, hint: near)
         case (.integer(let range), .int(let number)):
             guard !range.contains(Int(number)) || !scalar.text.isDecimalInteger else { return }
-            let hint = range.contains(Int(number)) ? "write it as \(number)" : nil
+            // Other tools write -1 for no limit.
+            let other = number == -1 && path.holds(".roles.") ? "omit the key for no limit" : nil
+            let hint = range.contains(Int(number)) ? "write it as \(number)" : other
             mismatch(node, shape, path, place, hint: hint)
         case (.integer, .string), (.positiveNumber, .string):
             let isQuoted = scalar.style != .plain && scalar.text.isDecimalInteger

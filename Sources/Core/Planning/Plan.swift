@@ -176,6 +176,8 @@ package enum Hazard: String, Hashable, Sendable, CaseIterable, Comparable {
     case replicaIdentity = "replica-identity"
     /// The source of a migration does not follow the cluster after the cutover.
     case noRollback = "no-rollback"
+    /// A role gains access to other roles' data, or a way to become a superuser.
+    case privilegedRole = "privileged-role"
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 

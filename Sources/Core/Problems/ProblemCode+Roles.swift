@@ -5,7 +5,8 @@ extension ProblemCode {
             .passwordMismatch, .passwordMismatchNoLeader, .passwordChangeInterrupted,
             .passwordUnsupportedCharacters, .passwordHtmlEscaped, .rolePasswordChanges,
             .roleUnknown, .roleNoinherit, .roleHasDependencies, .roleRestrictionsLifted,
-            .nothingToDrop, .extensionUnavailable, .collationChange,
+            .nothingToDrop, .extensionUnavailable, .extensionInWrongDatabase,
+            .databaseLocaleDiffers, .collationChange,
         ])
 
     static let passwordMismatch = Self(
@@ -145,6 +146,26 @@ extension ProblemCode {
             available extensions:
 
                 matriarch psql cluster.yaml -- -c 'TABLE pg_available_extensions'
+            """)
+
+    static let extensionInWrongDatabase = Self(
+        "extension-in-wrong-database", "pg_cron is declared in a database that cannot have it",
+        cause: """
+            pg_cron can be created only in the database that the parameter `cron.database_name` names. In Spilo, \
+            that is `postgres`, which already has the extension.
+            """,
+        remedy: """
+            Remove `pg_cron` from the database's `extensions`, and schedule its jobs with \
+            `cron.schedule_in_database` (docs/extensions.md).
+            """)
+
+    static let databaseLocaleDiffers = Self(
+        "database-locale-differs", "A database has another locale than the manifest declares",
+        cause:
+            "PostgreSQL sets a database's locale when it creates the database, and cannot change it.",
+        remedy: """
+            Remove `locale`, or set it to the present value. To change the locale, declare a new database, and \
+            load a dump of the old one into it.
             """)
 
     static let collationChange = Self(

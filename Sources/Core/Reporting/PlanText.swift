@@ -176,6 +176,7 @@ extension Hazard {
         case .majorUpgrade: "a later rollback to the old version loses all writes since the upgrade"
         case .replicaIdentity: "updates of tables without a key get slower and write more WAL"
         case .noRollback: "a rollback to the source loses all writes since the cutover"
+        case .privilegedRole: "a role gains privileges beyond those on its own databases"
         case .openPorts: "hosts or clients that are refused today can connect"
         }
     }

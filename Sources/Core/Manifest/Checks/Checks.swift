@@ -35,6 +35,7 @@ struct Checks {
         environments()
         plainServices()
         catalog()
+        extensions()
         volumes()
         images()
         disks()

@@ -53,6 +53,12 @@ extension Checks {
                     expected: expected,
                     hint: "without a private network, declare \(missing.joined(separator: " and "))"
                         + " (docs/regions.md), or use a VPN such as WireGuard")
+            } else if address.numbersOfIPv6 != nil, !root["project"]["network"].isPresent {
+                warn(
+                    view[key].mark,
+                    "nodes.\(name).\(key) is an IPv6 address, which containers on Docker's default networks cannot reach",
+                    hint:
+                        "use an IPv4 address, or set project.network to a Docker network with IPv6")
             }
         }
     }

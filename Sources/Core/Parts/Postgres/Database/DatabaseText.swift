@@ -75,7 +75,8 @@ struct DatabaseText {
     var script: DeclaredText {
         guard withheld.isEmpty, let logins = loginsOfParts else { return .withheld }
         let text =
-            Self.settings + Self.create(database: database) + (hasSupabase ? supabase : "")
+            Self.settings + Self.create(database: database, in: topology.desired)
+            + (hasSupabase ? supabase : "")
             + statements + logins
         return passwords.isEmpty && logins.isEmpty
             ? DeclaredText(text) : DeclaredText(sensitive: Secret(text))
@@ -125,9 +126,12 @@ struct DatabaseText {
     /// Beside what was prepared, so that statements which change run once more.
     static let noteOfStatements = ServerNote<String>("state/statements.json")
 
-    static func create(database: String) -> String {
-        run(
-            "CREATE DATABASE \(identifier(database))",
+    static func create(database: String, in desired: Desired) -> String {
+        let options = desired.postgres.catalog.databases[database]?.locale.map(literal).map {
+            " TEMPLATE template0 ENCODING 'UTF8' LC_COLLATE \($0) LC_CTYPE \($0)"
+        }
+        return run(
+            "CREATE DATABASE \(identifier(database))\(options ?? "")",
             where: "NOT EXISTS (SELECT FROM pg_database WHERE datname = \(literal(database)))")
     }
 
@@ -205,7 +209,7 @@ struct DatabaseText {
 
     /// A quoted identifier.
     static func identifier(_ name: String) -> String {
-        "\"" + name.replacing("\"", with: "\"\"") + "\""
+        "\"" + name.with("\"\"", inPlaceOf: "\"") + "\""
     }
 
     /// A string constant that means the same under every setting of the session; backslashes too,

@@ -110,7 +110,8 @@ extension DatabaseText {
 
     /// The library `safeupdate` refuses PostgREST an UPDATE or DELETE without a filter, where the image has it.
     /// What the role has in this database outweighs what a dump of Supabase's roles gives it everywhere: where
-    /// the library is missing, nobody could log in by that.
+    /// the library is missing, nobody could log in by that. `pg_dump --create` writes invalid SQL for an empty
+    /// list, so plpgsql stands in for one.
     static func safeUpdate(in database: String, isWanted: Bool) -> String {
         let library = """
             UNION ALL SELECT 'safeupdate' FROM pg_config() c CROSS JOIN pg_ls_dir(c.setting) file
@@ -118,13 +119,13 @@ extension DatabaseText {
 
             """
         return """
-            SELECT set_config('session_preload_libraries', coalesce(string_agg(name, ', '), ''), false)
+            SELECT set_config('session_preload_libraries', coalesce(string_agg(name, ', '), 'plpgsql'), false)
             FROM (SELECT name FROM regexp_split_to_table(coalesce(
             (SELECT substr(c, 27) FROM pg_db_role_setting s JOIN pg_database d ON d.oid = s.setdatabase
             CROSS JOIN unnest(s.setconfig) c WHERE d.datname = current_database()
             AND s.setrole = 'authenticator'::regrole AND c LIKE 'session_preload_libraries=%'),
             current_setting('session_preload_libraries')), '[ ,]+') name
-            WHERE name NOT IN ('', 'safeupdate')
+            WHERE name NOT IN ('', 'plpgsql', 'safeupdate')
             \(isWanted ? library : "")) names;
             ALTER ROLE authenticator IN DATABASE \(identifier(database))
             SET session_preload_libraries FROM CURRENT;

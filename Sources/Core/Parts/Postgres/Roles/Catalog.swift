@@ -16,12 +16,39 @@ package struct Catalog: Hashable, Sendable {
         /// Networks, and the word `servers`; `nil`: it may come from wherever others may.
         var from: [String]?
         var needsTLS = false
+        /// The attributes that the manifest sets. Others stay as they are.
+        var attributes: [Attribute: Bool] = [:]
 
         var hasRules: Bool { from != nil || needsTLS }
     }
 
+    /// The raw values are the keys in the manifest, and the keywords in SQL.
+    enum Attribute: String, CaseIterable {
+        case createdb, createrole, replication, bypassrls
+
+        /// Whether it leads to other roles' data.
+        var isPrivileged: Bool { self != .createdb }
+
+        fileprivate var summary: String {
+            switch self {
+            case .createdb: "create databases"
+            case .createrole: "create and change other roles"
+            case .replication: "use replication connections and slots"
+            case .bypassrls: "bypass row security"
+            }
+        }
+    }
+
+    /// The members of these roles can become superusers.
+    static let superuserGroups: Set = [
+        "postgres", "supabase_admin", "pg_execute_server_program", "pg_read_server_files",
+        "pg_write_server_files",
+    ]
+
     struct Database: Hashable, Sendable {
         var owner: String?
+        /// It takes effect only when the database is created.
+        var locale: String?
         var extensions: Set<String> = []
     }
 
@@ -83,48 +110,59 @@ extension Catalog {
     ]
 
     private static let database = Shape.object(
-        ObjectShape(keys: [
-            Key("owner", .text(.roleName), "The role that owns the database."),
-            Key(
-                "extensions", .list(of: .text(.databaseName), atLeast: 0),
-                "Extensions to create if they are missing. The image must include them."),
-        ]))
+        ObjectShape(
+            keys: [
+                Key("owner", .text(.roleName), "The role that owns the database."),
+                Key(
+                    "locale", .text(.locale),
+                    "The database's LC_COLLATE and LC_CTYPE, such as C.UTF-8. It cannot be changed"
+                        + " later. Default: the cluster's locale."),
+                Key(
+                    "extensions", .list(of: .text(.databaseName), atLeast: 0),
+                    "Extensions to create if they are missing. The image must include them."),
+            ], hints: CatalogHints.database))
 
     private static let role = Shape.object(
-        ObjectShape(keys: [
-            Key(
-                "password",
-                .object(
-                    ObjectShape(
-                        keys: [
-                            Key(
-                                "secret", .text(.secretName), isRequired: true,
-                                "The name of the secret.")
-                        ],
-                        insteadOfText: "refer to a secret that holds the password: { secret: NAME }"
-                    )),
-                "The secret that holds the role's password. Default: the current password is kept."),
-            Key(
-                "login", .boolean,
-                "Whether the role can log in. Default: true if a password is declared."),
-            Key(
-                "connectionLimit", .integer(0...262_143),
-                "The maximum number of concurrent connections. Default: no limit."),
-            Key(
-                "reads", .list(of: .text(.databaseName), atLeast: 0),
-                "Databases in which the role can read tables, including tables created later."),
-            Key(
-                "writes", .list(of: .text(.databaseName), atLeast: 0),
-                "Databases in which the role can select, insert, update and delete rows."),
-            Key(
-                "memberOf", .list(of: .text(.roleName), atLeast: 0),
-                "Roles whose privileges this role inherits, such as pg_monitor."),
-            Key(
-                "from", .list(of: .text(.origin), atLeast: 1),
-                "The networks from which the role can log in. The value servers means the"
-                    + " cluster's own servers, including HAProxy and PgBouncer. Default: anywhere."),
-            Key("tls", .boolean, default: false, "Require TLS for this role's connections."),
-        ]))
+        ObjectShape(keys: roleKeys + attributeKeys, hints: CatalogHints.role))
+
+    private static let attributeKeys = Attribute.allCases.map {
+        Key($0.rawValue, .boolean, "Whether the role can \($0.summary). Default: unchanged.")
+    }
+
+    private static let roleKeys = [
+        Key(
+            "password",
+            .object(
+                ObjectShape(
+                    keys: [
+                        Key(
+                            "secret", .text(.secretName), isRequired: true,
+                            "The name of the secret.")
+                    ],
+                    insteadOfText: "refer to a secret that holds the password: { secret: NAME }"
+                )),
+            "The secret that holds the role's password. Default: the current password is kept."),
+        Key(
+            "login", .boolean,
+            "Whether the role can log in. Default: true if a password is declared."),
+        Key(
+            "connectionLimit", .integer(0...262_143),
+            "The maximum number of concurrent connections. Default: no limit."),
+        Key(
+            "reads", .list(of: .text(.databaseName), atLeast: 0),
+            "Databases in which the role can read tables, including tables created later."),
+        Key(
+            "writes", .list(of: .text(.databaseName), atLeast: 0),
+            "Databases in which the role can select, insert, update and delete rows."),
+        Key(
+            "memberOf", .list(of: .text(.roleName), atLeast: 0),
+            "Roles whose privileges this role inherits, such as pg_monitor."),
+        Key(
+            "from", .list(of: .text(.origin), atLeast: 1),
+            "The networks from which the role can log in. The value servers means the"
+                + " cluster's own servers, including HAProxy and PgBouncer. Default: anywhere."),
+        Key("tls", .boolean, default: false, "Require TLS for this role's connections."),
+    ]
 
     /// - Parameter view: the block `postgres`.
     init(_ view: View) {
@@ -133,7 +171,8 @@ extension Catalog {
                 droppedDatabases.append(name)
             } else {
                 databases[name] = Database(
-                    owner: view["owner"].text, extensions: Set(view["extensions"].texts))
+                    owner: view["owner"].text, locale: view["locale"].text,
+                    extensions: Set(view["extensions"].texts))
             }
         }
         for (name, view) in view["roles"].entries {
@@ -157,12 +196,20 @@ extension Catalog.Role {
         }
         from = view["from"].isPresent ? view["from"].texts.filter(TextRule.origin.isMet) : nil
         needsTLS = view["tls"].bool == true
+        for attribute in Catalog.Attribute.allCases {
+            attributes[attribute] = view[attribute.rawValue].bool
+        }
     }
 }
 
 extension TextRule {
     static let roleName = TextRule(
         expectation: "a role name of at most 63 characters: letters, digits and - _ . @",
+        pattern: "^[A-Za-z_][A-Za-z0-9_.@-]*$", maximumLength: 63,
+        accepts: { $0.isIdentifier(with: "-_.@") })
+
+    static let locale = TextRule(
+        expectation: "a locale such as C, C.UTF-8 or en_US.UTF-8",
         pattern: "^[A-Za-z_][A-Za-z0-9_.@-]*$", maximumLength: 63,
         accepts: { $0.isIdentifier(with: "-_.@") })
 

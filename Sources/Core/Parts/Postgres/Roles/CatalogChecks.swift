@@ -28,6 +28,15 @@ extension Checks {
                 "the role \(name) is reserved by \(keeper.rawValue) and cannot be used for replication",
                 hint: "choose another name")
         }
+        let clients = desired.components[Firewall.self]?.clients.compactMap(AddressRange.init)
+        // Many roles share a list of networks, and there can be thousands of clients.
+        var coversClients: [[String]: Bool] = [:]
+        for from in Set(catalog.roles.values.compactMap(\.from)) {
+            let ranges = from.compactMap(AddressRange.init)
+            coversClients[from] = clients?.allSatisfy { client in
+                ranges.contains { $0.includes(client) }
+            }
+        }
         for (name, view) in root["postgres"]["roles"].entries {
             let path = "postgres.roles.\(name)"
             if let keeper = Catalog.keeper(
@@ -39,10 +48,20 @@ extension Checks {
                     hint: "choose another name")
             }
             named += view["memberOf"].items.map { ("\(path).memberOf", $0) }
+            for item in view["memberOf"].items {
+                guard let group = item.text, Catalog.superuserGroups.contains(group) else {
+                    continue
+                }
+                warn(
+                    item.mark, "the role \(name) can become a superuser as a member of \(group)",
+                    hint: "for an application, use reads, writes or a database's owner instead")
+            }
             for right in Catalog.Right.allCases {
                 for item in view[right.rawValue].items { shared(item, "\(path).\(right)") }
             }
-            if let role = catalog.roles[name], role.hasRules { origins(of: name, role, view) }
+            if let role = catalog.roles[name], role.hasRules {
+                origins(of: name, role, view, coversClients: coversClients[role.from ?? []] == true)
+            }
         }
         for (path, view) in named where view.text.map(dropped.contains) == true {
             error(
@@ -75,7 +94,9 @@ extension Checks {
     }
 
     /// Whoever comes through HAProxy or PgBouncer has a server's address when it reaches Postgres.
-    private mutating func origins(of name: String, _ role: Catalog.Role, _ view: View) {
+    private mutating func origins(
+        of name: String, _ role: Catalog.Role, _ view: View, coversClients: Bool
+    ) {
         let path = "postgres.roles.\(name)"
         guard AccessRules(of: desired) == nil else {
             return error(
@@ -118,11 +139,7 @@ extension Checks {
                     "privateAddress, set to the IP address from which this server connects to the others"
             )
         }
-        let clients = desired.components[Firewall.self]?.clients
-        guard desired.haproxy != nil,
-            clients?.allSatisfy({ client in from.contains { $0.includes(network: client) } })
-                != true
-        else { return }
+        guard desired.haproxy != nil, !coversClients else { return }
         warn(
             mark,
             "the role \(name) can log in from anywhere that can reach HAProxy, because HAProxy hides the"

@@ -3,9 +3,14 @@ extension CatalogStage {
     func takeAway() {
         refuseToOpen()
         guard let seen = seen?.value else { return }
+        // An interrupted drop leaves the database's groups behind.
+        func remains(_ database: String) -> Bool {
+            seen.databases[database] != nil
+                || Catalog.Right.allCases.contains { seen.roles[$0.group(of: database)] != nil }
+        }
         let missing =
             declared.droppedRoles.filter { seen.roles[$0] == nil }.map { "role \($0)" }
-            + declared.droppedDatabases.filter { seen.databases[$0] == nil }.map {
+            + declared.droppedDatabases.filter { !remains($0) }.map {
                 "database \($0)"
             }
         if !missing.isEmpty {
@@ -16,7 +21,7 @@ extension CatalogStage {
             )
         }
         var last = draft.steps.map(\.id)
-        for name in declared.droppedDatabases.sorted() where seen.databases[name] != nil {
+        for name in declared.droppedDatabases.sorted() where remains(name) {
             last += add(
                 "drop-database:\(name)", DropDatabase(name: name),
                 [.topology("the manifest drops this database: all of its data is deleted")],

@@ -102,7 +102,9 @@ struct CatalogStage: Stage {
             "give-roles", GiveRoles(changes: changes),
             changes.prefix(100).flatMap(\.causes)
                 + (more > 0 ? [.topology("and \(plural(more, "more role"))")] : []),
-            after: after, told: all.joined(separator: "\n"))
+            after: after, told: all.joined(separator: "\n"),
+            hazards: changes.contains(where: \.gainsPrivileges) && !situation.isFirstStart
+                ? [.privilegedRole] : [])
     }
 
     private func tell(of name: String, _ role: Catalog.Role, _ seen: ObservedCatalog.Role) {
@@ -113,6 +115,16 @@ struct CatalogStage: Stage {
                     object: "role \(name)",
                     what:
                         "the role is also a member of \(others.listed), which the manifest does not list in memberOf"
+                ))
+        }
+        let attributes = Set(seen.attributes ?? []).subtracting(
+            role.attributes.keys.map(\.rawValue))
+        if !attributes.isEmpty {
+            draft.notes.append(
+                .undeclared(
+                    object: "role \(name)",
+                    what:
+                        "the role has attributes that the manifest does not declare: \(attributes.listed)"
                 ))
         }
         guard !seen.inherits, role.groups.contains(where: { Catalog.database(of: $0) != nil })
@@ -133,6 +145,10 @@ struct CatalogStage: Stage {
         var causes: [Cause] = found == nil ? [.missing("\(name) does not exist")] : []
         if let owner = wanted.owner, owner != found?.owner {
             causes.append(.field("owner", from: found?.owner ?? "(none)", to: owner))
+        }
+        if let locale = wanted.locale {
+            if found == nil { causes.append(.field("locale", from: "(none)", to: locale)) }
+            if let actual = found?.locale { refuse(locale, of: name, whichHas: actual) }
         }
         guard
             found == nil || found?.extensions != nil || wanted.extensions.isEmpty && groups.isEmpty
@@ -176,8 +192,27 @@ struct CatalogStage: Stage {
         return causes
     }
 
+    private func refuse(_ locale: String, of name: String, whichHas actual: String) {
+        // glibc takes en_US.UTF-8 and en_US.utf8 for the same locale.
+        let spellings = Set([locale, actual].map { $0.lowercased().filter { $0 != "-" } })
+        guard spellings.count > 1 else { return }
+        draft.block(
+            code: .databaseLocaleDiffers, "database \(name)",
+            seen: "it has the locale \(actual), and PostgreSQL cannot change that",
+            expected: "the declared locale \(locale)",
+            remedy: "Declare the present locale, or load a dump into a new database.")
+    }
+
     private func refuseMissing(_ extensions: Set<String>, of name: String, _ seen: ObservedCatalog)
     {
+        let cron = situation.desired.postgres.cronDatabase
+        if extensions.contains("pg_cron"), name != cron {
+            draft.block(
+                code: .extensionInWrongDatabase, "database \(name)",
+                seen: "it declares pg_cron, which can be created only in the database \(cron)",
+                expected: "pg_cron only in the database that cron.database_name names",
+                remedy: "Remove it from the list, and run jobs with cron.schedule_in_database.")
+        }
         guard let available = seen.available, !DatabaseStage(draft).isImageDue else { return }
         for missing in extensions.subtracting(available).sorted() {
             let near = Suggestion.nearest(to: missing, in: available)
@@ -220,7 +255,7 @@ struct CatalogStage: Stage {
     /// S4: a member that nobody sees may lack the role's rules of access, and lead one day.
     func add(
         _ name: String, _ task: some CatalogTask, _ causes: [Cause], after: [StepID],
-        told: String? = nil, disruption: Disruption = .none
+        told: String? = nil, disruption: Disruption = .none, hazards: Set<Hazard> = []
     ) -> [StepID] {
         guard situation.unknownNodes.isEmpty else {
             draft.wait(for: task.words.object, situation.unseen)
@@ -231,7 +266,7 @@ struct CatalogStage: Stage {
             draft.add(
                 name, .task(task), because: causes, after: after, guards: [.clusterSettled],
                 done: .commandSucceeded, limit: .seconds(600), disruption: disruption,
-                contents: contents.map { ["SQL": $0] } ?? [:])
+                hazards: hazards, contents: contents.map { ["SQL": $0] } ?? [:])
         ]
     }
 }

@@ -78,7 +78,9 @@ struct GiveRoles: CatalogTask {
             guard let role = roles[change.name] else { continue }
             let (name, text) = (SQL.identifier(change.name), SQL.literal(change.name))
             let login = role.mayLogIn.map { $0 ? " LOGIN" : " NOLOGIN" } ?? ""
-            sql += "ALTER ROLE \(name)\(login) CONNECTION LIMIT \(role.connections ?? -1);\n"
+            let attributes = role.attributes.map { " \($1 ? "" : "NO")\($0.rawValue.uppercased())" }
+            sql += "ALTER ROLE \(name)\(login)\(attributes.sorted().joined())"
+            sql += " CONNECTION LIMIT \(role.connections ?? -1);\n"
             // Since PostgreSQL 16 each grantor's membership counts by itself.
             for group in change.leaves {
                 sql += """
@@ -125,7 +127,7 @@ struct GiveDatabase: CatalogTask {
     func statements(_ blueprint: Blueprint) -> String {
         let desired = blueprint.topology.desired
         let declared = desired.postgres.catalog.databases[name]
-        var sql = SQL.create(database: name)
+        var sql = SQL.create(database: name, in: desired)
         if let declared { sql += note("database", name, declared.extensions) }
         if let owner = declared?.owner {
             sql += "ALTER DATABASE \(SQL.identifier(name)) OWNER TO \(SQL.identifier(owner));\n"

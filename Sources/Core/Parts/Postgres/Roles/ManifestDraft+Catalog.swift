@@ -64,6 +64,11 @@ extension ManifestDraft {
             if database.owner != "postgres", isNamed(database.owner) {
                 fields.append(.init("owner", database.owner))
             }
+            if let locale = database.locale, locale != seen.databases["postgres"]?.locale,
+                TextRule.locale.isMet(by: locale)
+            {
+                fields.append(.init("locale", locale))
+            }
             let extensions = Set(database.extensions ?? []).subtracting(made)
                 .union(database.given ?? []).filter(TextRule.databaseName.isMet).sorted()
             if !extensions.isEmpty {
@@ -83,6 +88,10 @@ extension ManifestDraft {
         var fields: [ManifestTree.Field] = []
         if role.login { fields.append(.init(key: "login", value: .literal("true"))) }
         if let limit = role.connections { fields.append(.init("connectionLimit", limit)) }
+        for key in Catalog.Attribute.allCases.map(\.rawValue)
+        where role.attributes?.contains(key) == true {
+            fields.append(.init(key: key, value: .literal("true")))
+        }
         let lists = RoleChange.fields(role.groups ?? []) + [("from", rules?.from ?? [])]
         for (key, all) in lists {
             let names = key == "memberOf" ? all.filter(TextRule.roleName.isMet) : all

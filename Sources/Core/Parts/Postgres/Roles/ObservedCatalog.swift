@@ -18,6 +18,8 @@ package struct ObservedCatalog: Equatable, Sendable, Codable {
         var given: [String]?
         /// Of its password, if that is still the one that an apply gave it. See `PasswordMarks`.
         var mark: String?
+        /// The names of `Catalog.Attribute`, and `superuser`; `nil` in observations of earlier versions.
+        var attributes: [String]?
     }
 
     /// The strongest one that a role has there.
@@ -33,6 +35,8 @@ package struct ObservedCatalog: Equatable, Sendable, Codable {
         var lacking: Int?
         /// Whether its owner, readers or writers may not use the schema `extensions`.
         var lacksExtensionUsage: Bool?
+        /// Its LC_COLLATE; `nil` in observations of earlier versions.
+        var locale: String?
     }
 
     /// With this on some server, the leader is asked though the manifest declares nothing any more.

@@ -6,6 +6,8 @@ struct RoleChange: Hashable, Sendable {
     /// Groups that the manifest gave it, and has no more.
     var leaves: [String] = []
     var joins: [String] = []
+    /// Whether it gains access to other roles' data, or a way to become a superuser.
+    var gainsPrivileges = false
     /// The text of these causes is part of the step's fingerprint. Rewording one invalidates saved plans.
     var causes: [Cause] = []
 
@@ -32,6 +34,12 @@ struct RoleChange: Hashable, Sendable {
         }
         let limits = [seen.connections, role.connections].map { $0.map(String.init) ?? "(any)" }
         differs("connections", limits[0], limits[1])
+        for attribute in Catalog.Attribute.allCases {
+            guard let wanted = role.attributes[attribute] else { continue }
+            let has = seen.attributes?.contains(attribute.rawValue) == true
+            differs(attribute.rawValue, "\(has)", "\(wanted)")
+            if wanted, !has, attribute.isPrivileged { gainsPrivileges = true }
+        }
         let groups = Set(seen.groups ?? []).subtracting(Self.foreignGroups(role, seen))
         if groups != role.groups {
             leaves = groups.subtracting(role.groups).sorted()
@@ -40,6 +48,7 @@ struct RoleChange: Hashable, Sendable {
                 differs(old.key, old.names.listed, new.names.listed)
             }
         }
+        if !Catalog.superuserGroups.isDisjoint(with: joins) { gainsPrivileges = true }
         if causes.isEmpty { return nil }
     }
 

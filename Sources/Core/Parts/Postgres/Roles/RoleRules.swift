@@ -35,7 +35,12 @@ struct RoleRules {
                 rule.isPooled =
                     isForPooler && desired.services(of: role).contains(where: \.usesPooler)
                 let all = from + (rule.hasServers ? Self.addresses(of: desired) : [])
-                rule.networks = Set(all.filter { $0 != Self.servers }.map(\.asNetwork)).sorted()
+                // PostgreSQL ignores host bits, but PgBouncer never matches a rule that has them.
+                let networks = all.filter { $0 != Self.servers }.map(\.asNetwork).map {
+                    isForPooler && AddressRange.hasHostBits($0)
+                        ? AddressRange($0)?.description ?? $0 : $0
+                }
+                rule.networks = Set(networks).sorted()
             }
             names[rule, default: []].append(name)
         }
@@ -121,15 +126,7 @@ extension String {
 
     /// Whether this network has all addresses of the other one.
     func includes(network other: String) -> Bool {
-        func start(_ text: String) -> (bits: [Bool], length: Int)? {
-            let parts = text.asNetwork.split(separator: "/")
-            guard parts.count == 2, let bits = AccessRules.bits(String(parts[0])),
-                let length = UInt8(parts[1])
-            else { return nil }
-            return (bits, Int(length))
-        }
-        guard let own = start(self), let other = start(other) else { return false }
-        return own.bits.count == other.bits.count && own.length <= other.length
-            && own.bits.prefix(own.length) == other.bits.prefix(own.length)
+        guard let own = AddressRange(self), let other = AddressRange(other) else { return false }
+        return own.includes(other)
     }
 }

@@ -25,11 +25,16 @@ SELECT json_strip_nulls(json_build_object(
   'roles', (
     SELECT json_object_agg(rolname, json_build_object(
       'login', rolcanlogin, 'inherits', rolinherit, 'connections', nullif(rolconnlimit, -1),
+      'attributes', array_remove(ARRAY[
+        CASE WHEN rolsuper THEN 'superuser' END, CASE WHEN rolcreatedb THEN 'createdb' END,
+        CASE WHEN rolcreaterole THEN 'createrole' END, CASE WHEN rolreplication THEN 'replication' END,
+        CASE WHEN rolbypassrls THEN 'bypassrls' END], NULL),
       'groups', groups.names, 'ties', ties.by_database, 'given', items,
       'mark', CASE verifier WHEN encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex') THEN mark END))
     FROM pg_authid LEFT JOIN groups ON member = oid LEFT JOIN ties ON role = oid
       LEFT JOIN declared ON kind = 'role' AND name = rolname),
   'databases', (
-    SELECT json_object_agg(datname, json_build_object('owner', pg_get_userbyid(datdba), 'given', items))
+    SELECT json_object_agg(datname, json_build_object(
+      'owner', pg_get_userbyid(datdba), 'locale', datcollate, 'given', items))
     FROM pg_database LEFT JOIN declared ON kind = 'database' AND name = datname WHERE NOT datistemplate),
   'available', (SELECT json_agg(name) FROM pg_available_extensions)));

@@ -22,6 +22,12 @@ enum Spilo {
         crontab: "CRONTAB", home: "PGHOME", root: "PGROOT", data: "PGDATA",
         provider: "SPILO_PROVIDER")
 
+    /// Spilo 4's `shared_preload_libraries`, unless its local configuration has another list.
+    static let preloadedLibraries = [
+        "bg_mon", "pg_stat_statements", "pgextwlist", "pg_auth_mon", "set_user", "timescaledb",
+        "pg_cron", "pg_stat_kcache",
+    ]
+
     /// Describes an image. What the image reports takes precedence over its name, which is all there is to go by
     /// until a server has pulled it.
     static func image(_ reference: ImageReference, reporting facts: ImageFacts? = nil)

@@ -1,0 +1,41 @@
+/// What to do about the keys that other tools have for roles and databases.
+enum CatalogHints {
+    static let role = table([
+        "use memberOf instead": ["inRoles", "inRole", "roles", "groups", "memberships"],
+        "use connectionLimit instead": ["connlimit", "connLimit", "connectionsLimit"],
+        "use password: { secret: NAME } instead": ["passwordSecret", "encryptedPassword"],
+        "use memberOf: [postgres], which lets the role run SET ROLE postgres": ["superuser"],
+        "use the keys createdb, createrole, replication and bypassrls instead": [
+            "flags", "attributes", "options", "roleAttrFlags",
+        ],
+        "use reads and writes, or run GRANT with matriarch psql": [
+            "privileges", "grants", "privs",
+        ],
+        "write the value drop in place of the role's settings to remove it": ["ensure", "state"],
+        "run ALTER ROLE with matriarch psql; apply leaves this setting unchanged": [
+            "inherit", "validUntil", "expires", "parameters", "settings", "searchPath", "comment",
+        ],
+    ])
+
+    static let database = table([
+        "use locale instead, which sets both LC_COLLATE and LC_CTYPE": [
+            "lcCollate", "lcCtype", "localeCollate", "localeCType", "collation",
+        ],
+        "remove it: Matriarch creates databases with the encoding UTF8": ["encoding"],
+        "write the value drop in place of the database's settings to remove it": [
+            "ensure", "state",
+        ],
+        "create the database with matriarch psql, and then declare it without this key": [
+            "template", "tablespace", "localeProvider", "icuLocale", "icuRules", "builtinLocale",
+        ],
+        "set it with matriarch psql; apply leaves it unchanged": [
+            "connectionLimit", "connLimit", "parameters", "schemas", "comment",
+        ],
+    ])
+
+    private static func table(_ keys: [String: [String]]) -> [String: String] {
+        keys.reduce(into: [:]) { table, entry in
+            for key in entry.value { table[key.lowercased()] = entry.key }
+        }
+    }
+}

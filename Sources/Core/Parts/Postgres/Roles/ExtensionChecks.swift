@@ -1,0 +1,52 @@
+import LibYAML
+
+extension Postgres {
+    /// The only database in which pg_cron can be created.
+    var cronDatabase: String { declared("cron.database_name") ?? "postgres" }
+
+    var preloadedLibraries: [String] {
+        declared("shared_preload_libraries")?.split { ", \"'".contains($0) }
+            .map { String($0.trimmingPrefix("$libdir/")) } ?? Spilo.preloadedLibraries
+    }
+
+    private func declared(_ parameter: String) -> String? {
+        [spiloConfiguration, configuration].lazy
+            .compactMap { $0["postgresql"]?["parameters"]?[parameter]?.string }.first
+    }
+}
+
+/// Declared extensions that cannot work with the declared parameters.
+extension Checks {
+    /// Each of these has a library of the same name, and refuses to work unless that is preloaded.
+    private static let needPreloading: Set = [
+        "citus", "pg_cron", "pg_squeeze", "pg_stat_kcache", "pg_stat_statements", "pg_tle",
+        "pg_wait_sampling", "pgaudit", "pglogical", "timescaledb",
+    ]
+
+    mutating func extensions() {
+        let (loaded, cron) = (desired.postgres.preloadedLibraries, desired.postgres.cronDatabase)
+        let parameters = root["postgres"]["spiloConfiguration"]["postgresql"]["parameters"]
+        let dropped = Spilo.preloadedLibraries.filter { !loaded.contains($0) }
+        if !dropped.isEmpty, parameters["shared_preload_libraries"].isPresent {
+            warn(
+                parameters["shared_preload_libraries"].mark,
+                "shared_preload_libraries replaces Spilo's list, so these libraries are not loaded: "
+                    + dropped.joined(separator: ", "),
+                hint: "add them to the list, because Spilo's own setup uses some of them")
+        }
+        for (database, view) in root["postgres"]["databases"].entries {
+            for item in view["extensions"].items {
+                guard let name = item.text else { continue }
+                if name == "pg_cron", database != cron {
+                    warn(
+                        item.mark, "pg_cron can be created only in the database \(cron.shown)",
+                        hint: "run jobs in other databases with cron.schedule_in_database")
+                } else if Self.needPreloading.contains(name), !loaded.contains(name) {
+                    warn(
+                        item.mark, "the extension \(name) does not work unless it is preloaded",
+                        hint: "add it to shared_preload_libraries (docs/extensions.md)")
+                }
+            }
+        }
+    }
+}
