@@ -4,20 +4,26 @@ import Dispatch
 import Glibc
 import Synchronization
 
-/// Answers HTTP: one request on each connection, of which only the first line counts.
+/// Answers HTTP: one request on each connection, of which only the first line and the host count.
 package final class WebListener: Sendable {
-    private let open = Atomic(0)
+    /// The oldest connection comes first.
+    private let open = Mutex<[Int32]>([])
+    private let hosts: AllowedHosts
     private let answer: @Sendable (String, String) -> WatchPages.Page
     private static let mostOpen = 32
     /// For a request to come, and for its answer to be taken.
     private static let patience = Duration.seconds(5)
 
     /// It listens for as long as the process lives.
-    /// - Parameter answer: gets the method and the path.
+    /// - Parameters:
+    ///   - names: the host names under which clients reach it.
+    ///   - answer: gets the method and the path.
     package init(
-        at place: Endpoint, answer: @escaping @Sendable (String, String) -> WatchPages.Page
+        at place: Endpoint, names: [String],
+        answer: @escaping @Sendable (String, String) -> WatchPages.Page
     ) throws(NoAnswer) {
         self.answer = answer
+        hosts = AllowedHosts(listeningAt: place, names: names)
         let socket = unsafe matriarch_listen(place.host, "\(place.port)")
         guard socket >= 0 else { throw .unreachable(unsafe String(cString: strerror(-socket))) }
         // A queue of its own has a thread of its own, which may wait.
@@ -28,28 +34,47 @@ package final class WebListener: Sendable {
         let client = matriarch_accept(socket)
         // Without a free descriptor it fails at once, again and again, and nothing tells when one is free.
         guard client >= 0 else { return _ = usleep(100_000) }
-        let count = open.add(1, ordering: .relaxed).newValue
-        let work: @Sendable () -> Void = {
-            if count <= Self.mostOpen { self.serve(client) }
-            close(client)
-            self.open.subtract(1, ordering: .relaxed)
+        open.withLock { open in
+            // Silent clients must not shut out a health check. The oldest one's thread ends at once, and closes it.
+            if open.count >= Self.mostOpen { shutdown(open.removeFirst(), Int32(SHUT_RDWR)) }
+            open.append(client)
         }
-        count <= Self.mostOpen ? DispatchQueue(label: "request").async(execute: work) : work()
+        DispatchQueue(label: "request").async {
+            self.serve(client)
+            self.open.withLock { open in
+                open.removeAll { $0 == client }
+                close(client)
+            }
+        }
+    }
+
+    /// The complete lines up to the header `Host`, or up to the end of the headers.
+    private static func head(from client: Int32, by end: ContinuousClock.Instant) -> [String] {
+        var request: [UInt8] = []
+        var lines: [String] = []
+        while !lines.contains(where: { $0.isEmpty || $0.lowercased().hasPrefix("host:") }),
+            request.count < 8192, let more = read(client, by: end)
+        {
+            request += more
+            lines = request.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+                .dropLast().map { String(decoding: $0.filter { $0 >= 0x20 }, as: UTF8.self) }
+        }
+        return lines
     }
 
     private func serve(_ client: Int32) {
         let end = ContinuousClock.now + Self.patience
-        var request: [UInt8] = []
-        while !request.contains(UInt8(ascii: "\n")) {
-            guard request.count < 8192, let more = Self.read(client, by: end) else { return }
-            request += more
-        }
-        let words = String(decoding: request.prefix { $0 >= 0x20 }, as: UTF8.self).split(
-            separator: " "
-        ).map(String.init)
+        let lines = Self.head(from: client, by: end)
+        guard let words = lines.first?.split(separator: " ").map(String.init) else { return }
+        let host = lines.first { $0.lowercased().hasPrefix("host:") }?.dropFirst("host:".count)
         let page =
-            words.count == 3
-            ? answer(words[0], words[1]) : WatchPages.Page(400, text: "not an HTTP request\n")
+            if words.count != 3 {
+                WatchPages.Page(400, text: "not an HTTP request\n")
+            } else if let host, !hosts.allow(String(host)) {
+                WatchPages.Page(421, text: "unknown host name: add it with --allow-host\n")
+            } else {
+                answer(words[0], words[1])
+            }
         let head = """
             HTTP/1.1 \(page.status) \(page.status < 400 ? "OK" : "Not OK")\r
             Content-Type: \(page.type); charset=utf-8\r

@@ -39,6 +39,15 @@ struct WatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
+            """
+            A host name under which clients reach --listen, such as that of a reverse proxy. May be \
+            repeated. On a loopback address, requests for other names are refused.
+            """,
+            valueName: "name"))
+    var allowHost: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
             "A git repository to fetch. The manifest is then a path in that repository.",
             valueName: "url"))
     var git: String?
@@ -74,7 +83,7 @@ struct WatchCommand: AsyncParsableCommand {
         let loop = try await WatchLoop(WatchSource(self))
         if let place = listen.flatMap({ Endpoint(written: $0) }) {
             do throws(NoAnswer) {
-                _ = try WebListener(at: place) { loop.answer($0, $1) }
+                _ = try WebListener(at: place, names: allowHost) { loop.answer($0, $1) }
             } catch {
                 throw Failure("cannot listen on \(place.authority): \(error.text)")
             }
