@@ -44,8 +44,8 @@ package enum ProblemFormats {
     }
 
     private static func escaped(_ text: String, isProperty: Bool = false) -> String {
-        let line = text.safeForTerminal.replacing("%", with: "%25")
+        let line = text.safeForTerminal.with("%25", inPlaceOf: "%")
         return isProperty
-            ? line.replacing(":", with: "%3A").replacing(",", with: "%2C") : line
+            ? line.with("%3A", inPlaceOf: ":").with("%2C", inPlaceOf: ",") : line
     }
 }

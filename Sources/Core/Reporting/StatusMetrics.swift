@@ -250,6 +250,6 @@ extension ClusterStatus {
     }
 
     private static func escaped(_ text: String) -> String {
-        text.printable.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
+        text.printable.with("\\\\", inPlaceOf: "\\").with("\\\"", inPlaceOf: "\"")
     }
 }

@@ -92,8 +92,10 @@ package struct WatchSight: Sendable {
 }
 
 extension String {
-    /// Chats take `<…>` for a link or a mention.
+    /// Chats take `<…>`, `[…](…)` and `@everyone` for links and mentions.
     package var safeForChat: String {
-        safeForTerminal.replacing("<", with: "‹").replacing(">", with: "›")
+        let marks = [("<", "‹"), (">", "›"), ("](", "] (")]
+        let mentions = ["all", "channel", "everyone", "here"].map { ("@\($0)", "＠\($0)") }
+        return (marks + mentions).reduce(safeForTerminal) { $0.with($1.1, inPlaceOf: $1.0) }
     }
 }

@@ -13,7 +13,7 @@ package enum CurrentLogins {
     ) throws(UnquotableText) -> String {
         let query = String(decoding: PackageResources.current_logins_sql, as: UTF8.self)
         let names = closed.map {
-            "\"" + $0.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
+            "\"" + $0.with("\\\\", inPlaceOf: "\\").with("\\\"", inPlaceOf: "\"") + "\""
         }
         return """
             logins=$(printf %s \(ShellWord.quoted(query)) | docker exec -i -e PGAPPNAME=matriarch \
