@@ -50,6 +50,18 @@ class Source(unittest.TestCase):
         self.type("rm -rf state/source/.git")
         self.refuses("is not a descendant of the last accepted commit", "second")
 
+    def test_a_repository_starts_no_filter_of_the_users_configuration(self):
+        self.type("cd origin; echo 'file filter=mark' > .gitattributes; git add .gitattributes")
+        self.commit("ada", "second")
+        self.type("git config --global filter.mark.smudge 'echo filtered'")
+        self.assertEqual(self.fetch(), (["whole"], "second"))
+
+    def test_a_small_commit_with_a_huge_tree_is_not_checked_out(self):
+        self.type("""cd origin; tree=$(git rev-parse HEAD^{tree})
+            for level in 1 2 3 4 5 6; do tree=$(printf "040000 tree $tree\\t%s\\n" 0 1 2 3 4 5 6 7 8 9 | git mktree); done
+            git update-ref HEAD $(git -c user.signingKey=~/ada commit-tree -S -p HEAD -m huge $tree)""")
+        self.refuses("has more than 100,000 files", "first")
+
     def test_a_damaged_clone_is_made_anew(self):
         self.type("cd state/source/.git; touch index.lock; echo x > index; find objects -type f -delete")
         self.commit("ada", "second")

@@ -12,6 +12,8 @@ package struct PlanningSession: Sendable {
     private let settling = Settling()
     /// For the digests of the images that a plan pulls.
     package var asksRegistries = true
+    /// Digests that an earlier look was told, which are not asked for again.
+    var knownDigests: [NodeName: [ImageReference: Reading<String>]] = [:]
 
     /// - Parameters:
     ///   - secrets: `nil` plans without them.
@@ -59,15 +61,25 @@ package struct PlanningSession: Sendable {
         var questions = first.questionsToPostgres(withCosts: withCosts)
         if observed.activity == nil { questions.insert(.vitals) }
         if withExtensions { questions.formUnion([.activity, .extensions]) }
+        var known: [NodeName: [ImageReference: Reading<String>]] = [:]
         // A manifest that nobody has reviewed sends no server to a registry.
         for case .pull(let image, let node) in first.plan.steps.map(\.action)
         where asksRegistries && secrets != nil && image.digest == nil {
-            questions.insert(.digest(image, on: node))
+            if let digest = knownDigests[node]?[image], digest.value != nil {
+                known[node, default: [:]][image] = digest
+            } else {
+                questions.insert(.digest(image, on: node))
+            }
         }
-        guard !questions.isEmpty else { return first }
+        guard !questions.isEmpty || !known.isEmpty else { return first }
         var closer = observed
-        let told = await readings(first.topology).refresh(observed, questions)
-        (closer.activity, closer.digests) = (told.activity, told.digests)
+        if !questions.isEmpty {
+            let told = await readings(first.topology).refresh(observed, questions)
+            (closer.activity, closer.digests) = (told.activity, told.digests)
+        }
+        if !known.isEmpty {
+            closer.digests = known.merging(closer.digests ?? [:]) { $0.merging($1) { $1 } }
+        }
         return try look(at: closer)
     }
 

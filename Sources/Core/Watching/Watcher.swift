@@ -18,6 +18,7 @@ package final class Watcher: Sendable {
         var renewalDelay: Duration?
         var apply: WatchedApply?
         var isStopping = false
+        var digests = RecentDigests()
     }
 
     let state: Mutex<State>
@@ -57,7 +58,10 @@ package final class Watcher: Sendable {
             Renewal(look, terms, isWindowOpen: world.staysOpen(terms.windows))
         }
         do {
-            var look = try await session.look(asking: [.applies])
+            var frugal = session
+            frugal.knownDigests = state.withLock { $0.digests.valid(for: order, at: world.now) }
+            var look = try await frugal.look(asking: [.applies])
+            defer { state.withLock { $0.digests.keep(from: look) } }
             let other =
                 terms.answers == nil
                 ? nil
@@ -77,6 +81,11 @@ package final class Watcher: Sendable {
                 if renewalFailure != nil, ruling.state == .applying, ruling.part == nil {
                     (ruling.state, ruling.sentence) = (.failed, "Its plan was not applied.")
                 }
+            }
+            // A tag may have moved since its digest was asked for.
+            if ruling.part != nil, other == nil, !frugal.knownDigests.isEmpty {
+                look = try await session.look(asking: [.applies])
+                ruling = await rule(on: look, session, order, world)
             }
             if ruling.part != nil, other == nil, look.transition != nil {
                 look = try await session.lookAtRest(toAct: true) { _ in }

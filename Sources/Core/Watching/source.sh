@@ -22,6 +22,11 @@ key_is_valid_now() { # COMMIT
         ssh-keygen -Y find-principals -f "$signers" -s .git/signature >/dev/null 2>&1
 }
 
+# A few kilobytes of objects can describe a tree of any size.
+is_small() { # COMMIT
+    own_git ls-tree -r -t -l "$1" | awk '{ bytes += $4 } NR > 100000 || bytes > 1073741824 { exit 1 }'
+}
+
 try() { # WHAT COMMAND…
     what=$1
     shift
@@ -42,13 +47,15 @@ newest() { # URL BRANCH
         [ -z "$before" ] || try "commit $commit is not a descendant of the last accepted commit. If this is intended, delete ${PWD%/*}/taken" \
             own_git merge-base --is-ancestor "$before" refs/fetched || return
         for each in refs/fetched ${before:+$(own_git rev-list --first-parent "$before..refs/fetched")}; do
-            try "commit $(own_git rev-parse --short=12 "$each") is not signed by one of the committers" \
+            try "commit $(own_git rev-parse --short=12 "$each") is not signed by one of the committers${before:+. If you have reviewed it, add a signed commit and delete ${PWD%/*}/taken}" \
                 own_git verify-commit "$each" || return
             [ "$(own_git rev-parse "$each")" = "$before" ] ||
                 try "commit $(own_git rev-parse --short=12 "$each") is signed by a committer's key that is not currently valid" \
                     key_is_valid_now "$each" || return
         done
     fi
+    try "commit $commit has more than 100,000 files or 1 GiB. Keep the manifests in a smaller repository" \
+        is_small refs/fetched || return
     { own_git rev-parse refs/fetched >../taken.new && mv ../taken.new ../taken; } 2>/dev/null
     try "commit $commit could not be recorded" own_git update-ref refs/taken refs/fetched
 }
@@ -59,6 +66,8 @@ fetch() { # URL BRANCH COMMITTERS
     try "the local repository could not be created" git init -q . || { rm -rf .git && return; }
     # Nobody else works here, so they are left of one that was killed.
     find .git -name '*.lock' -delete
+    # The repository's own attributes could start filters from the user's configuration.
+    mkdir -p .git/info && echo '* -filter' >.git/info/attributes
     newest "$1" "$2"
     own_git rev-parse -q --verify refs/taken >/dev/null &&
         try "the files could not be written" own_git checkout -q -f --detach refs/taken &&
