@@ -118,9 +118,10 @@ import CCrypto
         guard index >= 0 else { return [] }
         let buffer = TextBuffer()
         unsafe X509V3_EXT_print(buffer.handle, X509_get_ext(handle, index), 0, 0)
+        var seen: Set<String> = []
         return buffer.text.split(separator: ",").compactMap { entry in
             entry.split(separator: ":", maxSplits: 1).dropFirst().first.map(String.init)
-        }
+        }.filter { seen.insert($0).inserted }
     }
 
     private static func seconds(_ time: UnsafePointer<ASN1_TIME>?) -> Int64? {

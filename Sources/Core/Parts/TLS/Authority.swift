@@ -166,7 +166,11 @@ package struct Authority: Sendable {
             throw Problem(
                 description: "could not read random bytes on this machine to generate a key")
         }
-        let listed = names.map { ($0.isAddressLiteral ? "IP:" : "DNS:") + $0 }
+        var listed = names.map { ($0.isAddressLiteral ? "IP:" : "DNS:") + $0 }
+        // libpq before 15 compares only DNS names. The name constraints of a user's CA would reject these entries.
+        if self.chain.isEmpty {
+            listed += names.filter { $0.isAddressLiteral && !$0.holds(":") }.map { "DNS:" + $0 }
+        }
         let content = X509Certificate.Content(
             name: holder, life: life,
             extensions: names.isEmpty
