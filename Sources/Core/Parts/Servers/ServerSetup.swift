@@ -67,7 +67,8 @@ package struct ServerSetup: Hashable, Sendable {
 
     /// What a server says of itself.
     package struct Answer: Equatable, Sendable {
-        /// Words of needs, and `debian`, `root`, `systemd` or `standalone` (lacking on a swarm member).
+        /// Words of needs, and `debian`, `root`, `systemd`, `standalone` (lacking on a swarm member) or `unconfined`
+        /// (lacking where Docker is a snap).
         var lacks: Set<String>
     }
 
@@ -82,7 +83,7 @@ package struct ServerSetup: Hashable, Sendable {
     }
 
     func question(on node: NodeName) -> Question<Answer> {
-        let names = ["debian", "root", "systemd", "standalone"] + needs.map(\.word)
+        let names = ["debian", "root", "systemd", "standalone", "unconfined"] + needs.map(\.word)
         return Question(on: node, within: .seconds(60)) { output in
             let lines = String(decoding: output.prefix(4096), as: UTF8.self).split(separator: "\n")
             guard lines.last == "asked" else {

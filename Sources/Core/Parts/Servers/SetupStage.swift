@@ -49,13 +49,19 @@ struct SetupStage: Stage {
                 code: .rootRequired, node, seen: "the SSH user is not root",
                 expected: "root, or a user with sudo",
                 remedy: "Set sudo: true under nodes.\(node).ssh.")
+        } else if lacks.contains("unconfined") {
+            draft.block(
+                code: .osUnsupported, node,
+                seen: "Docker is installed as a snap, which cannot read the project directory",
+                expected: "Docker from the system's or Docker's own packages",
+                remedy: "Remove the snap if no container needs it, and run prepare again.")
         } else if lacks.contains("systemd") {
             draft.advise(
                 code: .systemdMissing,
                 "\(node) does not run systemd. Make sure that docker starts at boot, that the"
                     + " clock is synchronized, and that security updates are installed")
         }
-        return lacks.isDisjoint(with: ["debian", "root"])
+        return lacks.isDisjoint(with: ["debian", "root", "unconfined"])
     }
 }
 

@@ -16,10 +16,21 @@ packages() {
     DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qq -o DPkg::Lock::Timeout=600 \
         -o Dpkg::Options::=--force-confold "$@" > /dev/null
 }
+# apt does not wait for the lock of its lists, which cloud-init or apt-daily holds on a new server.
+update_lists() {
+    deadline=$(($(date +%s) + 600))
+    until complaint=$(LC_ALL=C packages update 2>&1); do
+        case $complaint in
+            *"Could not get lock"*) [ "$(date +%s)" -ge "$deadline" ] || { sleep 2; continue; } ;;
+        esac
+        printf '%s\n' "$complaint" >&2
+        return 1
+    done
+}
 # An update of what is there could restart containers.
 get() {
     isInstalled "$@" && return
-    packages update
+    update_lists
     packages install -y --no-install-recommends --no-upgrade --no-remove "$@"
 }
 # put FILE TEXT: whoever has removed our first line has made it their own.
@@ -37,6 +48,8 @@ has_tools() { isInstalled $tools; }
 # shellcheck disable=SC2086
 make_tools() { get $tools; }
 
+# The snap reads another daemon.json, and cannot see the project directory.
+has_unconfined() { case $(command -v docker) in /snap/*) return 1 ;; esac; }
 has_docker() {
     version=$(docker compose version --short) && dpkg --compare-versions "${version#v}" ge 2.8
 }
@@ -46,7 +59,7 @@ offers() {
 }
 # The system's own packages where they are new enough, else Docker's.
 make_docker() {
-    packages update
+    update_lists
     compose=
     for name in docker-compose docker-compose-v2; do ! offers $name 2.8 || compose=$name; done
     if [ -n "$compose" ] && ! isInstalled docker-ce-cli; then
@@ -174,7 +187,14 @@ admit() {
     done
 }
 has_user() { [ -e /etc/sudoers.d/matriarch ] && lets matriarch '' "$keys"; }
-make_user() { admit matriarch '' "$keys" ALL; }
+make_user() {
+    # docs/controller.md creates a system account with this name, which must not become root.
+    if [ ! -e /etc/sudoers.d/matriarch ] && [ "$(id -u matriarch 2> /dev/null || echo 1000)" -lt 1000 ]; then
+        echo 'the system account matriarch exists already, and is not given sudo. Rename it' >&2
+        return 1
+    fi
+    admit matriarch '' "$keys" ALL
+}
 
 # Who may talk to docker is root. So such a key starts this, whatever it asks for.
 viewer=/usr/local/sbin/matriarch-look
