@@ -489,7 +489,9 @@ delete_old() {
 # and with these settings.
 has_base() {
     [ "$(setting DELTAS)" ] && [ "$notes-base$STORE" -nt "$here/store.env" ] || return
-    timeline=$(sql "select lpad(upper(to_hex(timeline_id)), 8, '0') from pg_control_checkpoint()")
+    # A replica's last checkpoint can be on an earlier timeline.
+    timeline=$(sql "select lpad(upper(to_hex(greatest(timeline_id, (select received_tli from pg_stat_wal_receiver)))), 8, '0')
+        from pg_control_checkpoint()")
     backups "$place" | tail -n 1 | grep -q " $(grep "^base_$timeline" "$notes-base$STORE")\$"
 }
 
