@@ -48,7 +48,7 @@ build: deps ## Build the program: .build/release/matriarch
 	swift build $(RELEASE) --product matriarch
 
 .PHONY: test
-test: ## Everything that decides: one build, all tests, and the main job on real servers
+test: ## Everything that decides: one build, all tests, and the main job on local servers
 	@TEST_BUILD='$(TESTS)' scripts/test
 
 .PHONY: test-optimised
@@ -110,7 +110,7 @@ lab-status: ## Show the lab's servers and clusters
 	$(LAB) status
 
 .PHONY: demo
-demo: deps ## The main job on three real servers, which stay to play with
+demo: deps ## The main job on three local servers, which stay to play with
 	$(LAB) deps
 	swift build $(TESTS) --product matriarch
 	scripts/with-lab --leave scripts/demo
