@@ -16,9 +16,13 @@ struct PoolerSettingsTests {
     @Test("replace the defaults, and can be read back")
     func rendering() {
         let defaults = "[users]\npool_mode = x\n[pgbouncer]\npool_mode = transaction\nverbose = 0"
-        let settings = ["pool_mode": "session", "server_reset_query": ""]
+        let settings = [
+            "pool_mode": "session", "server_reset_query": "",
+            "ignore_startup_parameters": "options",
+        ]
         let text = PoolerSettings.apply(settings, to: defaults) + "\n\n%include other\n"
         #expect(text.hasPrefix("[users]\npool_mode = x\n[pgbouncer]\nverbose = 0\n"))
+        #expect(text.contains("ignore_startup_parameters = ,extra_float_digits,options\n"))
         let found = PoolerSettings.declared(in: text).map { ($0.name, $0.value) }
         #expect(Dictionary(uniqueKeysWithValues: found) == settings)
         #expect(PoolerSettings.apply([:], to: defaults) == defaults)

@@ -93,7 +93,7 @@ extension ProblemCode {
         kinds: [.connections],
         cause: """
             A client has been waiting at PgBouncer for 10 seconds or more, while the connections to its database \
-            are in use. The leader can be reached, but slow queries, locks or open transactions occupy the pool. \
+            are in use. Usually slow queries, locks or open transactions occupy the pool. \
             In session mode, each connected client occupies one connection.
             """,
         remedy: """
@@ -101,7 +101,8 @@ extension ProblemCode {
 
                 matriarch psql cluster.yaml -- -c 'SELECT pid, state, wait_event, xact_start, query FROM pg_stat_activity'
 
-            If the load is normal, raise `pooler.poolSize` and `max_connections` (docs/applications.md).
+            If the load is normal, raise `pooler.poolSize` and `max_connections` (docs/applications.md). If only one \
+            role waits, raise its `connectionLimit`, or `max_user_connections` in `pooler.settings`.
             """)
 
     static let checkPooler = Self(

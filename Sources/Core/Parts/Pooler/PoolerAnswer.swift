@@ -112,6 +112,13 @@ struct PoolerAnswer: Equatable {
             + " \(plural(waiting, "client")) waiting for up to \(longest) s"
     }
 
+    /// The refusal, unless Matriarch's own login only waited in the queue of a full pool.
+    var loginFailure: String? {
+        fullPool != nil && refusal?.hasPrefix(Self.timeout) == true ? nil : refusal
+    }
+
+    static let timeout = "the login timed out"
+
     var words: String {
         let queue =
             waiting == 0 ? "" : ", \(waiting) waiting (longest wait \(longest) s)"
@@ -156,7 +163,7 @@ extension Pooler {
             said=$(timeout \(seconds) psql -X -q -w -A -t -h 127.0.0.1 -p \(writePort) -U \(Self.role) -d "$(
               sed -n 's/^auth_dbname = //p' \(PoolerText.folder)/write.ini)" \
             -c "\(Self.lookupCheck)" 2>&1) && { printf '%s\\n' "$said" | tail -n 1; } ||
-              printf 'login|%s\\n' "$(printf '%s' "${said:-the login timed out after \(seconds) s}" | tr '\\n' ' ')"
+              printf 'login|%s\\n' "$(printf '%s' "${said:-\(PoolerAnswer.timeout) after \(seconds) s}" | tr '\\n' ' ')"
             """
     }
 
@@ -169,15 +176,14 @@ extension Pooler {
         """
 
     package func trouble(_ answer: JSONValue, on node: NodeName) -> String? {
-        // Matriarch's own login may wait in that queue too, although the leader can be reached.
-        guard let answer = PoolerAnswer(answer), answer.fullPool == nil else { return nil }
-        if let refusal = answer.refusal { return "refuses logins: \(refusal)" }
-        return answer.longest < Self.longestQueue
+        guard let answer = PoolerAnswer(answer) else { return nil }
+        if let refusal = answer.loginFailure { return "refuses logins: \(refusal)" }
+        return answer.longest < Self.longestQueue || answer.fullPool != nil
             ? nil : "has clients waiting for up to \(answer.longest) s"
     }
 
     package func isRefused(_ answer: JSONValue) -> Bool {
-        PoolerAnswer(answer).map { $0.refusal != nil && $0.fullPool == nil } == true
+        PoolerAnswer(answer)?.loginFailure != nil
     }
 
     func reportFullPools(_ concerns: Concerns) {
@@ -191,7 +197,7 @@ extension Pooler {
     }
 
     private static let fullPoolRemedy =
-        "find the slow queries and open transactions in pg_stat_activity, or raise pooler.poolSize"
+        "find the slow queries and open transactions in pg_stat_activity, or raise pooler.poolSize or the role's connectionLimit"
 
     /// In seconds. No hold takes as long.
     private static let longestQueue = 50

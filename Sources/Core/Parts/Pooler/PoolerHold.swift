@@ -3,8 +3,7 @@ extension Pooler {
     package func holds(
         during action: Action, costing disruption: Disruption, _ topology: Topology
     ) -> [Hold] {
-        // A pause would wait until every session has ended.
-        guard settings["pool_mode"] != "session" else { return [] }
+        guard longestWait != nil else { return [] }
         let cutover = action.task?.traits(in: topology).cutover
         switch action {
         case .patroni(.switchover): break

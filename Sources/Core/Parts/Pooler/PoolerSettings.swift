@@ -12,13 +12,13 @@ enum PoolerSettings {
     private static let known: [String: Value] = {
         let counts = [
             "max_client_conn", "max_packet_size", "max_prepared_statements", "max_user_connections",
-            "min_pool_size", "reserve_pool_size", "stats_period", "tcp_keepcnt", "tcp_keepidle",
+            "min_pool_size", "tcp_keepcnt", "tcp_keepidle",
             "tcp_keepintvl", "tcp_user_timeout", "verbose",
         ]
         let times = [
             "autodb_idle_timeout", "cancel_wait_timeout", "client_idle_timeout",
             "client_login_timeout", "idle_transaction_timeout", "query_timeout",
-            "query_wait_timeout", "reserve_pool_timeout", "server_check_delay",
+            "query_wait_timeout", "server_check_delay",
             "server_connect_timeout", "server_idle_timeout", "server_lifetime",
         ]
         let switches = [
@@ -40,6 +40,7 @@ enum PoolerSettings {
     private static let managed = [
         ("default_pool_size", "set pooler.poolSize instead"),
         ("max_db_connections", "set pooler.poolSize instead"),
+        ("reserve_pool_", "set pooler.poolSize instead"),
         ("listen_", "set pooler.ports instead"),
         ("auth_", "PgBouncer looks up the passwords of postgres.roles in the database"),
         ("client_tls_", "the tls block manages it"), ("server_tls_", "the tls block manages it"),
@@ -54,7 +55,9 @@ enum PoolerSettings {
         let lines = configuration.split(separator: "\n", omittingEmptySubsequences: false)
         let start = lines.lastIndex(of: "[pgbouncer]") ?? 0
         let defaults = lines[start...].filter { settings[String($0.prefix { $0 != " " })] == nil }
-        let declared = settings.sorted { $0.key < $1.key }.map { "\n\($0.key) = \($0.value)" }
+        let declared = settings.sorted { $0.key < $1.key }.map {
+            "\n\($0.key) = \(prefix(of: $0.key))\($0.value)"
+        }
         return (lines[..<start] + defaults).joined(separator: "\n") + "\n\n" + heading
             + declared.joined()
     }
@@ -65,9 +68,20 @@ enum PoolerSettings {
             .drop { $0 != heading }.dropFirst().prefix { !$0.isEmpty }
             .map { line in
                 let name = line.prefix { $0 != " " }
-                return (String(name), String(line.dropFirst(name.count + " = ".count)))
+                return (
+                    String(name),
+                    String(line.dropFirst("\(name) = \(prefix(of: String(name)))".count))
+                )
             }
     }
+
+    /// The part of a default that a declared value extends.
+    private static func prefix(of name: String) -> String {
+        name == "ignore_startup_parameters" ? Pooler.alwaysIgnored + "," : ""
+    }
+
+    /// These limit how long a client waits during a hold. The value 0 means no limit.
+    static let waitingLimits = ["client_login_timeout", "query_wait_timeout"]
 
     /// What to do about a name that cannot be set; `nil` if it can.
     static func hint(forUnsupported name: String) -> String? {
@@ -103,6 +117,16 @@ enum PoolerSettings {
     }
 }
 
+extension Pooler {
+    /// For how many seconds clients can wait in a hold; `nil` in session mode, where a pause would have to wait until
+    /// every session has ended.
+    var longestWait: Double? {
+        guard settings["pool_mode"] != "session" else { return nil }
+        let limits = PoolerSettings.waitingLimits.compactMap { settings[$0].flatMap { Double($0) } }
+        return limits.filter { $0 > 0 }.min() ?? .infinity
+    }
+}
+
 extension Checks {
     mutating func poolerSettings(_ view: View) {
         for (name, value) in view["settings"].entries {
@@ -113,12 +137,12 @@ extension Checks {
                 let expected = PoolerSettings.expected(of: name, not: text)
             {
                 error(value.mark, "\(path) is \(text.shown)", expected: expected)
-            } else if ["client_login_timeout", "query_wait_timeout"].contains(name),
-                let seconds = value.text.flatMap({ Double($0) }), 0 < seconds, seconds < 10
+            } else if PoolerSettings.waitingLimits.contains(name),
+                let seconds = value.text.flatMap({ Double($0) }), 0 < seconds, seconds < 45
             {
                 warn(
                     value.mark, "\(path) is so short that clients can fail during a switchover",
-                    hint: "allow at least 10 seconds")
+                    hint: "allow at least 45 seconds, which is the longest that clients are held")
             }
         }
         for (variable, value) in view["environment"].entries {

@@ -10,12 +10,14 @@ extension Pooler {
         "IntervalStyle",
     ]
 
+    static let alwaysIgnored = ",extra_float_digits"
+
     /// The lines of PgBouncer's configuration for startup parameters.
     ///
     /// JDBC always sends `extra_float_digits`, and Postgres's default is as precise. The leading comma keeps versions
     /// before 1.26.1 from looping forever on an empty name in `options` (CVE-2026-107349).
     var startupSettings: String {
-        let ignored = "ignore_startup_parameters = ,extra_float_digits"
+        let ignored = "ignore_startup_parameters = \(Self.alwaysIgnored)"
         guard isKnownVersion(since: [1, 26, 1]) else { return ignored }
         return ignored + "\ntrack_extra_parameters = " + Self.trackedSettings.joined(separator: ",")
     }

@@ -201,13 +201,16 @@ struct UpgradePreflight {
     }
 
     private func whyOutage(pause: Double) -> String? {
-        if situation.desired.components[Pooler.self] == nil {
+        guard let pooler = situation.desired.pooler else {
             return "without a pooler, clients are disconnected and refused during the upgrade"
+        }
+        guard let longestWait = pooler.longestWait else {
+            return "in session mode, the pooler cannot hold clients during the upgrade"
         }
         if StrictMode.isOn(draft.costs.strictMode.configuration) {
             return "synchronous_mode_strict blocks writes until a replica has been cloned"
         }
-        return pause > Self.longestPause
+        return pause > min(Self.longestPause, longestWait)
             ? "the upgrade may take longer than the pooler can hold clients" : nil
     }
 
