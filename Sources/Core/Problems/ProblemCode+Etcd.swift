@@ -140,13 +140,13 @@ extension ProblemCode {
         "etcd-member-in-another-cluster", "An etcd member belongs to another cluster",
         kinds: [.etcd],
         cause: """
-            The member's list of members has nothing in common with that of the majority. It was probably started \
+            The member lists only itself, or none of the members that the majority lists. It was probably started \
             with an empty data directory as a cluster of its own. It reports that it is healthy, but does not count \
             toward the quorum, and a Patroni that connects to it does not see the leader.
             """,
         remedy: """
-            On that member's server, remove its container and its data volume with `docker rm -f` and \
-            `docker volume rm`. Then run `matriarch apply`, which adds the member again.
+            On that member's server, remove its container with `docker rm -f`, and then its data \
+            volume or directory. Then run `matriarch apply`, which adds the member again.
             """)
 
     static let etcdMemberListsDiffer = Self(

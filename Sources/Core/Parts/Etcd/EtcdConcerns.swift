@@ -31,7 +31,7 @@ extension Concerns {
                     code: .etcdMemberInAnotherCluster, .etcd, level, of: object,
                     "\(name) belongs to another etcd cluster than the other members",
                     remedy:
-                        "remove its container and its volume on \(member.node), and then run:"
+                        "remove its container and its data on \(member.node), and then run:"
                         + " matriarch apply", comesBeforePlan: true)
             case .known(let answer) where answer.isHealthy: room(for: member)
             case .known(let answer) where answer.alarm == "NOSPACE":
@@ -64,12 +64,17 @@ extension Concerns {
         }
     }
 
-    /// A member that was started as a cluster of its own is healthy there, but shares no member ID with the majority.
+    /// A member that was started as a cluster of its own is healthy there. It lists only itself, possibly with its
+    /// former ID, or it shares no ID with the majority.
     private func isInAnotherCluster(_ name: EtcdName) -> Bool {
-        let lists = observed.etcd.compactMapValues { $0.value.map { Set($0.members.map(\.id)) } }
-        guard let own = lists[name], !own.isEmpty else { return false }
-        let strangers = lists.values.count { !$0.isEmpty && $0.isDisjoint(with: own) }
-        return strangers * 2 > situation.desired.etcd.members.count
+        func ids(_ name: EtcdName) -> Set<UInt64> {
+            Set(observed.etcd[name]?.value?.members.map(\.id) ?? [])
+        }
+        let (own, members) = (ids(name), situation.desired.etcd.members)
+        let strangers = members.map { ids($0.name) }.count {
+            !$0.isEmpty && $0.isDisjoint(with: own) || own.count == 1 && $0.count > 1
+        }
+        return !own.isEmpty && strangers * 2 > members.count
     }
 
     /// It stops at its quota, and with it whatever needs etcd.
