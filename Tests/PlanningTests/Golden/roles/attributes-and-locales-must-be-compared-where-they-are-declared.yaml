@@ -11,20 +11,35 @@ seen:
     databases:
       crm: { owner: postgres, locale: en_US.UTF-8, extensions: [], lacking: 0 }
 plan: |
-  x
+  note: [not-in-manifest] role web: the role has attributes that the manifest does not declare: superuser
 ---
 manifest: { postgres: { roles: { web: { createdb: false } }, databases: { wiki: { locale: C } } } }
 plan: |
-  x
+  [] -> #1 give-roles, web.createdb true → false
+  [1] -> #2 give-database:wiki, wiki does not exist; locale (none) → C
+  note: [not-in-manifest] role web: the role has attributes that the manifest does not declare: superuser
 ---
 manifest: { postgres: { roles: { web: { bypassrls: true } } } }
 plan: |
-  x
+  [] -> #1 give-roles, hazard privileged-role, web.createdb true → false; web.bypassrls false → true
+  [1] -> #2 give-database:wiki, wiki does not exist; locale (none) → C
+  note: [not-in-manifest] role web: the role has attributes that the manifest does not declare: superuser
 ---
 manifest: { postgres: { roles: { web: { bypassrls: false, memberOf: [postgres] } } } }
 plan: |
-  x
+  [] -> #1 give-roles, hazard privileged-role, web.createdb true → false; web.memberOf (none) → postgres
+  [1] -> #2 give-database:wiki, wiki does not exist; locale (none) → C
+  note: [not-in-manifest] role web: the role has attributes that the manifest does not declare: superuser
 ---
 manifest: { postgres: { roles: null, databases: { crm: { locale: C, extensions: [pg_cron] } } } }
 plan: |
-  x
+  [] -> #1 give-database:crm, extensions (none) → pg_cron
+  [1] -> #2 give-database:wiki, wiki does not exist; locale (none) → C
+  blocked: [database-locale-differs] database crm: it has the locale en_US.UTF-8, and PostgreSQL cannot change that; expected the declared locale C. To do: Declare the present locale, or load a dump into a new database.
+  blocked: [extension-in-wrong-database] database crm: it declares pg_cron, which can be created only in the database postgres; expected pg_cron only in the database that cron.database_name names. To do: Remove it from the list, and run jobs with cron.schedule_in_database.
+---
+manifest: { postgres: { databases: null, roles: { web: { memberOf: [ops] } } } }
+seen: { catalog: { roles: { ops: { login: false, inherits: true, groups: [postgres] } } } }
+plan: |
+  [] -> #1 give-roles, hazard privileged-role, web.memberOf (none) → ops
+  note: [not-in-manifest] role web: the role has attributes that the manifest does not declare: createdb, superuser

@@ -4,7 +4,9 @@ enum CatalogHints {
         "use memberOf instead": ["inRoles", "inRole", "roles", "groups", "memberships"],
         "use connectionLimit instead": ["connlimit", "connLimit", "connectionsLimit"],
         "use password: { secret: NAME } instead": ["passwordSecret", "encryptedPassword"],
-        "use memberOf: [postgres], which lets the role run SET ROLE postgres": ["superuser"],
+        "remove it; if the role needs superuser privileges, use memberOf: [postgres]": [
+            "superuser"
+        ],
         "use the keys createdb, createrole, replication and bypassrls instead": [
             "flags", "attributes", "options", "roleAttrFlags",
         ],
@@ -21,7 +23,7 @@ enum CatalogHints {
         "use locale instead, which sets both LC_COLLATE and LC_CTYPE": [
             "lcCollate", "lcCtype", "localeCollate", "localeCType", "collation",
         ],
-        "remove it: Matriarch creates databases with the encoding UTF8": ["encoding"],
+        "remove it: a database has the cluster's encoding, or UTF8 if you set locale": ["encoding"],
         "write the value drop in place of the database's settings to remove it": [
             "ensure", "state",
         ],

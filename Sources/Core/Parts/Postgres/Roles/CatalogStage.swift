@@ -98,13 +98,34 @@ struct CatalogStage: Stage {
             "\(change.causes) \(declared.roles[change.name].flatMap { marks?.mark(of: change.name, $0) } ?? "")"
         }
         let more = changes.count - 100
+        let isPrivileged =
+            changes.contains(where: \.gainsPrivileges)
+            || leadToPrivileges(changes.flatMap(\.joins), seen)
         return add(
             "give-roles", GiveRoles(changes: changes),
             changes.prefix(100).flatMap(\.causes)
                 + (more > 0 ? [.topology("and \(plural(more, "more role"))")] : []),
             after: after, told: all.joined(separator: "\n"),
-            hazards: changes.contains(where: \.gainsPrivileges) && !situation.isFirstStart
+            hazards: isPrivileged && !situation.isFirstStart
                 ? [.privilegedRole] : [])
+    }
+
+    /// Whether a member of these roles can use SET ROLE to reach a superuser or a privileged attribute.
+    private func leadToPrivileges(_ groups: [String], _ seen: ObservedCatalog) -> Bool {
+        var (pending, visited) = (groups, Set<String>())
+        while let name = pending.popLast() {
+            guard visited.insert(name).inserted else { continue }
+            let attributes = seen.roles[name]?.attributes ?? []
+            if Catalog.superuserGroups.contains(name)
+                || attributes.contains(where: {
+                    Catalog.Attribute(rawValue: $0)?.isPrivileged ?? true
+                })
+            {
+                return true
+            }
+            pending += (seen.roles[name]?.groups ?? []) + (declared.roles[name]?.groups ?? [])
+        }
+        return false
     }
 
     private func tell(of name: String, _ role: Catalog.Role, _ seen: ObservedCatalog.Role) {
@@ -206,7 +227,7 @@ struct CatalogStage: Stage {
     private func refuseMissing(_ extensions: Set<String>, of name: String, _ seen: ObservedCatalog)
     {
         let cron = situation.desired.postgres.cronDatabase
-        if extensions.contains("pg_cron"), name != cron {
+        if extensions.contains("pg_cron"), name != cron, name != seen.cronDatabase {
             draft.block(
                 code: .extensionInWrongDatabase, "database \(name)",
                 seen: "it declares pg_cron, which can be created only in the database \(cron)",

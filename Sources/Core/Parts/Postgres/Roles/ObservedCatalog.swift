@@ -6,6 +6,8 @@ package struct ObservedCatalog: Equatable, Sendable, Codable {
     var databases: [String: Database] = [:]
     /// Extensions that the image has; `nil`: there is no cluster yet.
     var available: [String]?
+    /// The parameter `cron.database_name`, which may be set outside the manifest.
+    var cronDatabase: String?
 
     struct Role: Equatable, Sendable, Codable {
         var login = false

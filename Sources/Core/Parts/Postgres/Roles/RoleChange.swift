@@ -6,7 +6,7 @@ struct RoleChange: Hashable, Sendable {
     /// Groups that the manifest gave it, and has no more.
     var leaves: [String] = []
     var joins: [String] = []
-    /// Whether it gains access to other roles' data, or a way to become a superuser.
+    /// Whether it gains an attribute that leads to other roles' data.
     var gainsPrivileges = false
     /// The text of these causes is part of the step's fingerprint. Rewording one invalidates saved plans.
     var causes: [Cause] = []
@@ -48,7 +48,6 @@ struct RoleChange: Hashable, Sendable {
                 differs(old.key, old.names.listed, new.names.listed)
             }
         }
-        if !Catalog.superuserGroups.isDisjoint(with: joins) { gainsPrivileges = true }
         if causes.isEmpty { return nil }
     }
 

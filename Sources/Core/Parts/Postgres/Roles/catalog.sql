@@ -37,4 +37,5 @@ SELECT json_strip_nulls(json_build_object(
     SELECT json_object_agg(datname, json_build_object(
       'owner', pg_get_userbyid(datdba), 'locale', datcollate, 'given', items))
     FROM pg_database LEFT JOIN declared ON kind = 'database' AND name = datname WHERE NOT datistemplate),
+  'cronDatabase', current_setting('cron.database_name', true),
   'available', (SELECT json_agg(name) FROM pg_available_extensions)));
