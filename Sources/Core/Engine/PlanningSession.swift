@@ -12,7 +12,7 @@ package struct PlanningSession: Sendable {
     private let settling = Settling()
     /// For the digests of the images that a plan pulls.
     package var asksRegistries = true
-    /// Digests that an earlier look was told, which are not asked for again.
+    /// Digests from an earlier observation, which are not requested again.
     var knownDigests: [NodeName: [ImageReference: Reading<String>]] = [:]
 
     /// - Parameters:

@@ -15,9 +15,8 @@ extension ProblemCode {
             """,
         remedy: """
             Set `default-address-pools` in `/etc/docker/daemon.json` to a range that your network does not use. \
-            Existing networks keep their range, so do this on one server at a time: run `matriarch maintain`, \
-            restart Docker, run `docker compose down` (without `-v`) in the project directory, and then run \
-            `matriarch maintain --done` and `matriarch apply`.
+            Existing networks keep their range, so also create a Docker network with a free `--subnet` on each \
+            server, and set `project.network` to it. The plan then says how to connect the running containers.
             """)
 
     static let firewallNotLoaded = Self(

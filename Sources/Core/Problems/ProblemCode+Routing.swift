@@ -4,7 +4,7 @@ extension ProblemCode {
         codes: [
             .proxyWouldLoseLeader, .proxyPortClosed, .serviceBrieflyUnavailable,
             .checkHaproxyRouting, .checkPrivatePorts, .checkDNSName, .setupCheckFailed,
-            .osUnsupported,
+            .osUnsupported, .dockerIsSnap,
             .rootRequired, .systemdMissing, .dockerSwarmMember,
         ])
 
@@ -90,6 +90,17 @@ extension ProblemCode {
         cause:
             "`matriarch prepare` installs packages with apt, so it supports only Debian and Ubuntu.",
         remedy: "Prepare the server manually. docs/start.md lists the requirements.")
+
+    static let dockerIsSnap = Self(
+        "docker-is-snap", "Docker is installed as a snap",
+        cause: """
+            The snap reads another `daemon.json`, has no `docker.service`, and can read project files only in a \
+            home directory.
+            """,
+        remedy: """
+            Run `snap remove docker`, which also deletes the snap's containers and volumes. Then run \
+            `matriarch prepare` again.
+            """)
 
     static let rootRequired = Self(
         "root-required", "prepare needs root privileges",

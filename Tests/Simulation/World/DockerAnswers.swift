@@ -171,7 +171,8 @@ extension World {
             "NetworkSettings": .object([
                 "Networks": .object([
                     "\(base.project.name)_default": .object([
-                        "IPAddress": .string(container.isRunning ? container.address : "")
+                        "IPAddress": .string(container.isRunning ? container.address : ""),
+                        "IPPrefixLen": .int(container.isRunning ? 24 : 0),
                     ])
                 ])
             ]),

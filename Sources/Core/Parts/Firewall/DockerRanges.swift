@@ -17,7 +17,8 @@ extension Draft {
         }
         for (subnet, names) in servers.sorted(by: { $0.key < $1.key }) {
             guard let docker = AddressRange(subnet) else { continue }
-            let lost = ranges.filter { docker.includes($0.range) }.map(\.text)
+            // Whoever lists exactly Docker's range means its containers.
+            let lost = ranges.filter { docker.includes($0.range) && docker != $0.range }.map(\.text)
             guard !lost.isEmpty else { continue }
             advise(
                 code: .addressInDockerRange,

@@ -13,7 +13,7 @@ extension Firewall {
             } else if !answer.isLoadedAtBoot(for: concerns.situation.desired) {
                 concerns.tell(
                     code: .firewallNotPersistent, .firewall, .warning, of: .server(node),
-                    "\(node) would not load its firewall rules after a reboot",
+                    "\(node) \(answer.riskAtBoot)",
                     remedy: answer.hasServiceManager
                         ? again
                         : "\(node) has no systemd, so add this command to its boot scripts: nft -f"

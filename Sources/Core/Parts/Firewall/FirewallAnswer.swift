@@ -21,6 +21,13 @@ struct FirewallAnswer: Equatable {
         found.contains("unit") && (found.contains("drop-in") || !desired.usesPublicAddresses)
     }
 
+    /// Follows the server's name where `isLoadedAtBoot` is false.
+    var riskAtBoot: String {
+        found.contains("unit")
+            ? "would start Docker even if its firewall rules failed to load"
+            : "would not load its firewall rules after a reboot"
+    }
+
     /// Why the rules of its file are not in force, after the server's name; `nil`: they are.
     var lack: String? {
         found.contains("intact")

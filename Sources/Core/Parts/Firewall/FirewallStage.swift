@@ -97,7 +97,7 @@ struct FirewallStage: Stage {
         if let lack = server.answer.lack { return [.broken("\(server.name) \(lack)")] }
         return server.answer.hasServiceManager
             && !server.answer.isLoadedAtBoot(for: situation.desired)
-            ? [.broken("\(server.name) would not load its firewall rules after a reboot")] : []
+            ? [.broken("\(server.name) \(server.answer.riskAtBoot)")] : []
     }
 
     /// - Parameter after: becomes this step on a running cluster, where the servers load one at a time.

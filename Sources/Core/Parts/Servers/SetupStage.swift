@@ -51,7 +51,7 @@ struct SetupStage: Stage {
                 remedy: "Set sudo: true under nodes.\(node).ssh.")
         } else if lacks.contains("unconfined") {
             draft.block(
-                code: .osUnsupported, node,
+                code: .dockerIsSnap, node,
                 seen: "Docker is installed as a snap, which cannot read the project directory",
                 expected: "Docker from the system's or Docker's own packages",
                 remedy: "Remove the snap if no container needs it, and run prepare again.")
