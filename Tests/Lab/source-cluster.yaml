@@ -29,7 +29,7 @@ postgres:
   database: crm
   replicas: 1
   databases:
-    crm: { owner: app, extensions: [citext] }
+    crm: { owner: app }
   roles:
     app: { password: { secret: app } }
     reports: { password: { secret: reports }, reads: [crm] }

@@ -191,6 +191,11 @@ extension LabTests {
             try DefaultCluster.command("migrate finish", "--yes")
             try DefaultCluster.apply(try Manifest("lab-default"))
             #expect(try DefaultCluster.sql("table orders", as: "reports").status == 0)
+            // `start` has stored the new cluster's SCRAM secrets in the old one.
+            let reverted = try Matriarch.run("apply", old, "--yes")
+            print("measured: apply on the old cluster\n\(reverted.text)")
+            #expect(
+                reverted.status == 0 && reverted.output.contains("the password of the role app"))
             #expect(try Matriarch.run("plan", old, "--detailed-exitcode").status == 0)
         }
 
@@ -203,15 +208,18 @@ extension LabTests {
                 "PGHOST": "172.30.0.20", "PGPORT": "5000", "PGSSLMODE": "require",
                 "PGSSLROOTCERT": "",
             ]) { $1 }
-            let orders = "create table orders (id bigserial primary key, note citext)"
+            let orders = "create table orders (id bigserial primary key, note text)"
             for (program, options) in [("pgbench", ["-iq", "-s2"]), ("psql", ["-Xc", orders])] {
                 let outcome = try run(program, options, environment: login)
                 try #require(outcome.status == 0, "\(outcome.text)")
             }
             let password = try #require(try Lab.secrets()["PGPASSWORD_SUPERUSER"])
             for file in ["source.url", "source-admin.url"] {
-                try "postgresql://postgres:\(password)@172.30.0.20:5000/crm?sslmode=require".write(
-                    to: Repository.state.appending(path: file), atomically: true, encoding: .utf8)
+                let url = "postgresql://postgres:\(password)@172.30.0.20:5000/crm?sslmode=require"
+                try #require(
+                    FileManager.default.createFile(
+                        atPath: Repository.state.appending(path: file).path,
+                        contents: Data(url.utf8), attributes: [.posixPermissions: 0o600]))
             }
             return path
         }
