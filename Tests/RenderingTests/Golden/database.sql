@@ -161,13 +161,13 @@ SELECT 'ALTER DATABASE "crm" SET search_path = "$user", public, extensions' WHER
 JOIN pg_database d ON d.oid = s.setdatabase CROSS JOIN unnest(s.setconfig) c
 WHERE d.datname = current_database() AND s.setrole = 0 AND c LIKE 'search_path=%')
 \gexec
-SELECT set_config('session_preload_libraries', coalesce(string_agg(name, ', '), ''), false)
+SELECT set_config('session_preload_libraries', coalesce(string_agg(name, ', '), 'plpgsql'), false)
 FROM (SELECT name FROM regexp_split_to_table(coalesce(
 (SELECT substr(c, 27) FROM pg_db_role_setting s JOIN pg_database d ON d.oid = s.setdatabase
 CROSS JOIN unnest(s.setconfig) c WHERE d.datname = current_database()
 AND s.setrole = 'authenticator'::regrole AND c LIKE 'session_preload_libraries=%'),
 current_setting('session_preload_libraries')), '[ ,]+') name
-WHERE name NOT IN ('', 'safeupdate')
+WHERE name NOT IN ('', 'plpgsql', 'safeupdate')
 ) names;
 ALTER ROLE authenticator IN DATABASE "crm"
 SET session_preload_libraries FROM CURRENT;

@@ -433,7 +433,7 @@ seen:
   postgres-1: { postgres: { certificate: { end: "Jan 20 15:00:00 2027 GMT", isDue: true } } }
 concerns: |
   exit 0
-  warning certificate postgres-1: the certificate of postgres-1 expires on Jan 20 15:00:00 2027 GMT. To do: replace the files that ssl_cert_file and ssl_key_file point to on postgres-1, then reload PostgreSQL
+  warning certificate postgres-1: the certificate of postgres-1 expires on Jan 20 15:00:00 2027 GMT. To do: replace the files that ssl_cert_file and ssl_key_file point to on postgres-1, then reload PostgreSQL. If they are new already, the log says why the reload failed
 ---
 # A member too many.
 applied: {}

@@ -6,4 +6,4 @@ plan: |
   alarm: postgres-3 is running but not streaming
 concerns: |
   exit 1
-  critical replica postgres-3: postgres-3 is running but not streaming. To do: check the network from node-3 to etcd; etcd itself is healthy
+  critical replica postgres-3: postgres-3 is running but not streaming. To do: check the network from node-3 to etcd; etcd itself is healthy. A reload of the server's firewall can delete Docker's rules; in that case, restart Docker
