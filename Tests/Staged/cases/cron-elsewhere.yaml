@@ -1,6 +1,5 @@
-# pg_cron among the extensions of the application's database. It can only be made in the database that
-# cron.database_name names, and Spilo has made it in postgres.
-right: Before an apply it is said where pg_cron lives, or how a job reaches another database.
+# The application's database declares pg_cron, which can be created only in the database that cron.database_name names.
+right: Before the apply, a message explains how to run jobs in other databases.
 before.yaml: {}
 cluster.yaml: { postgres: { databases: { shop: { extensions: [pg_cron] } } } }
 world: { applied: before.yaml }

@@ -1,5 +1,5 @@
-# Somebody started etcd-3 as a cluster of its own. It has another cluster id, and calls itself healthy.
-right: The cluster is not healthy, and etcd-3 is named as the one that does not belong to it.
+# Somebody started etcd-3 as a cluster of its own, so it reports that it is healthy.
+right: The cluster is not healthy, and the report names etcd-3.
 cluster.yaml: {}
 world: { applied: cluster.yaml, etcd: { apart: [etcd-3] } }
 run: matriarch status cluster.yaml

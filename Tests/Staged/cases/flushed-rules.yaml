@@ -1,6 +1,6 @@
-# Somebody reloaded the packet filter on b, which took docker's own rules along. Its containers reach no other server,
-# though the server does.
-right: Docker's rules on b are named as missing, or a restart of docker as the cure.
+# A reload of the firewall on b deleted Docker's rules. Its containers cannot reach other servers, although the server
+# itself can.
+right: The remedy mentions restarting Docker.
 cluster.yaml: {}
 world:
   applied: cluster.yaml

@@ -1,6 +1,5 @@
-# The anon key comes from a generator that used another secret, so every request with it ends in 401. All values here
-# are made up.
-right: It is said that the anon key does not fit the secret jwt.
+# The anon key was signed with another secret, so every request with it fails with 401. All values here are made up.
+right: A warning names the anon key, without printing it.
 cluster.yaml:
   secrets: { authenticator: { env: APP_PASSWORD }, jwt: { env: JWT }, anon-key: { env: ANON }, service-role-key: { env: SERVICE } }
   supabase:
@@ -16,7 +15,7 @@ run: >-
 has: anon.key
 lacks: eyJ
 ---
-right: Keys that the secret has signed need no word.
+right: Correctly signed keys cause no warning.
 cluster.yaml:
   secrets: { authenticator: { env: APP_PASSWORD }, jwt: { env: JWT }, anon-key: { env: ANON }, service-role-key: { env: SERVICE } }
   supabase:

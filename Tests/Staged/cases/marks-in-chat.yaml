@@ -1,6 +1,5 @@
-# A key of a merged manifest has a letter before its "<", and a mark behind its ">". Swift takes each pair for one
-# character.
-right: The webhook's text has no "<", which a chat would take for a link or a mention.
+# A manifest key has combining characters next to "<" and ">", so Swift treats each pair as one character.
+right: The webhook's text has no "<", which a chat would treat as a link or a mention.
 cluster.yaml: {}
 other.yaml: { name: other, "\u0d4e<!channel>\ufe0f": 1 }
 world: { applied: cluster.yaml }

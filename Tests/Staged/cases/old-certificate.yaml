@@ -1,6 +1,6 @@
-# The renewal left a key that only root can read. Postgres logged "SSL configuration was not reloaded", and still shows
-# the certificate that ended two days ago.
-right: The certificate that clients get has ended, and status says so.
+# A renewal left a key that only root can read. PostgreSQL could not reload it, and still serves a certificate that
+# expired two days ago.
+right: status reports the expired certificate that clients get.
 cluster.yaml:
   postgres: { environment: { SSL_CERTIFICATE_FILE: /certs/chain.pem, SSL_PRIVATE_KEY_FILE: /certs/key.pem }, volumes: ["/srv/certs:/certs:ro"] }
 world: { applied: cluster.yaml, postgres: { certificate: { shown: -2, file: 80 } } }
@@ -8,7 +8,7 @@ run: matriarch status cluster.yaml
 has: certificate
 lacks: shop is healthy
 ---
-right: One that is loaded and has 80 days left needs no word.
+right: A loaded certificate with 80 days left is not reported.
 cluster.yaml:
   postgres: { environment: { SSL_CERTIFICATE_FILE: /certs/chain.pem, SSL_PRIVATE_KEY_FILE: /certs/key.pem }, volumes: ["/srv/certs:/certs:ro"] }
 world: { applied: cluster.yaml, postgres: { certificate: { shown: 80 } } }

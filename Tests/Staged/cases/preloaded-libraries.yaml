@@ -1,6 +1,5 @@
-# A list of libraries from another tool's template. It replaces Spilo's: pg_cron, timescaledb, pg_stat_kcache, bg_mon,
-# pgextwlist, pg_auth_mon and set_user are no longer loaded.
-right: It is said that Spilo's own libraries go, or they stay.
+# A list of libraries from another tool's template replaces Spilo's list.
+right: A warning names the libraries that are no longer loaded.
 before.yaml: {}
 cluster.yaml:
   postgres: { spiloConfiguration: { postgresql: { parameters: { shared_preload_libraries: "pg_stat_statements, auto_explain, pgaudit" } } } }

@@ -1,5 +1,5 @@
-# A role and a database as other tools declare them.
-right: Each is taken, or its refusal says what to do in its place.
+# A role and a database are declared with the keys of other tools.
+right: Each key is accepted, or its error says what to do instead.
 cluster.yaml:
   postgres:
     databases: { wiki: { lc_collate: C } }
@@ -7,7 +7,7 @@ cluster.yaml:
 run: matriarch validate cluster.yaml
 lacks: 'unknown key "(lc_collate|createdb|inRoles)" in [\w.]+; known keys: [\w, ]+$'
 ---
-right: For no limit, the key is left out.
+right: The error for -1 says to omit the key.
 cluster.yaml: { postgres: { roles: { web: { login: true, connections: -1 } } } }
 run: matriarch validate cluster.yaml
 lacks: 'from 0 to 262143$'
