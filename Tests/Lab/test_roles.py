@@ -103,7 +103,7 @@ class RoleTests(unittest.TestCase):
     def test_a_password_that_was_set_by_hand_has_no_mark(self):
         seen = self.look()
         self.assertEqual([seen["databases"]["shop"][key] for key in ("owner", "given")], ["shop", ["pgcrypto"]])
-        self.assertEqual(seen["roles"]["web"], {"login": True, "inherits": True, "connections": 5,
+        self.assertEqual(seen["roles"]["web"], {"login": True, "inherits": True, "connections": 5, "attributes": [],
                                                 "groups": ["writes:shop"], "given": ["writes:shop"]})
         self.assertIn("mark", seen["roles"]["shop"])
         self.assertNotIn("SCRAM", json.dumps(seen))
