@@ -1,4 +1,5 @@
 @testable import Core
+import LibYAML
 import Synchronization
 import Testing
 
@@ -204,6 +205,29 @@ private struct Diary: DeclaredPart {
         #expect(observed.applies == ["hil-1": "free\n{}\n"])
         #expect(
             observed.components[Diary.service] == ["hil-1": .known(.string("day 1\nday 2\nday 3"))])
+    }
+
+    @Test("over TLS, a page must be requested once, and without waiting for the probe")
+    func identityFirst() async throws {
+        let reference = try Self.referenceWorld()
+        let identity = CommandResult(status: .exited(0), output: "ca\0client".bytes)
+        let world = World(pages: reference.pages, scripts: ["hil-1": identity])
+        var desired = Self.reference
+        desired.components.add(TLS(View(nil, at: .start)))
+        var questions = WebQuestions(
+            by: observer(world, desired),
+            about: [.patroni, .component(ContainerAddress("haproxy", on: "hil-1"))],
+            nodes: [:])
+        await questions.askLikelyQuestions()
+        #expect(world.asked.count { $0.hasSuffix(":8008/patroni") } == 1)
+        let clients = Dictionary(grouping: questions.answers.keys.map(\.address), by: \.port)
+            .mapValues { Set($0.map { $0.identity?.client?.reveal() }) }
+        #expect(clients == [8008: ["client"], 7000: [nil]])
+
+        let unreachable = World(pages: reference.pages)
+        questions = WebQuestions(by: observer(unreachable, desired), about: [.patroni], nodes: [:])
+        await questions.askLikelyQuestions()
+        #expect(unreachable.asked == ["probe hil-1"])
     }
 
     @Test("a member alone must be asked what it does, and no dump outlive its container")

@@ -197,8 +197,8 @@ import Testing
             [{"Id":"\#(id)","Names":["/a*"],"Image":"Id","ImageID":"\#(image)","Command":"",
             "Labels":{"a":"\"Id\":\"bad\"","b":"Id:bad","Id":"; touch x","c":"ImageID","ImageID":""},
             "State":"running","Mounts":[{"Destination":"/home/postgres"},{"Destination":"/home/postgres/pgdata"}]},
-            {"Id":"dead","State":"exited","Mounts":[{"Destination":"/home/postgres"}]},
-            {"Id":"cafe","State":"running","Mounts":[{"Source":"/home/postgres","Destination":"/home"}]},
+            {"Id":"dead","Labels":{"com.docker.compose.service":"pooler"},"State":"exited","Mounts":[{"Destination":"/home/postgres"}]},
+            {"Id":"cafe","Labels":{"com.docker.compose.service":"pooler"},"State":"running","Mounts":[{"Source":"/home/postgres","Destination":"/home"}]},
             {"Id":"beef","NetworkID":"bad","ImageID":"\#(image)","State":"paused",
             "Mounts":[{"Destination":"/home/postgres/pgdata"}]}]
             """#, "list", mode: 0o644)
@@ -216,10 +216,15 @@ import Testing
         try Data().write(to: socket)
         var beside = ExtraQuestions()
         beside.ofMembers = ["a": "echo \(ExtraQuestions.container)", "b": "true"]
+        beside.scripts["pooler"] =
+            "inside() { echo \"$2\"; }\n"
+            + ExtraQuestions.script(":", in: "pooler", within: .seconds(1))
         let sections = try ProbeSections(
             try run(
                 place, shell: shell, socket: socket.path(percentEncoded: false), beside: beside))
-        #expect(sections.beside.keys.sorted() == ["a:\(id)", "a:beef", "b:\(id)", "b:beef"])
+        #expect(
+            sections.beside.keys.sorted() == ["a:\(id)", "a:beef", "b:\(id)", "b:beef", "pooler"])
+        #expect(sections.beside["pooler"]?.output == "cafe\n".bytes)
         #expect(sections.beside["a:beef"]?.output == "beef\n".bytes)
         #expect(
             sections.responses.map(\.path) == [

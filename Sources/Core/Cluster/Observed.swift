@@ -90,6 +90,8 @@ package struct ObservedNode: Equatable, Sendable, Codable {
     package var hasLogging: Bool?
     /// ufw is enabled, and has no rule that admits docker's bridges by their names; `nil`: it is not so.
     package var isBehindUFW: Bool?
+    /// Docker is configured with `userns-remap`; `nil`: it is not.
+    package var remapsUsers: Bool?
     /// The node's clock when it answered, in seconds since the epoch.
     package var clock: Int64?
     /// The same for every address that leads to the server, until it restarts; `nil`: it did not tell.

@@ -31,6 +31,12 @@ extension Observer {
                 }
             }
         }
+        for part in desired.components.all {
+            guard case .script(let script?, _)? = part.question,
+                parts.contains(.component(ContainerAddress(part.service, on: node)))
+            else { continue }
+            beside.scripts[part.service.rawValue] = script
+        }
         return beside
     }
 

@@ -59,7 +59,7 @@ package struct Observer: ReadingSource {
                 .sideBySide { await probe($0, isFirst ? beside(parts, on: $0) : ExtraQuestions()) }
             // Docker takes its time on a loaded server, and the lead moves meanwhile: what guards rest on
             // is asked last.
-            if isFirst { await questions.ask(questions.likelyQuestions) }
+            if isFirst { await questions.askLikelyQuestions() }
             for (name, reading) in await probes {
                 result.nodes[name] = reading.map(\.node)
                 said[name] = reading.value?.beside
@@ -138,8 +138,15 @@ package struct Observer: ReadingSource {
             switch (asked, server) {
             case (.web, _): break
             case (_, .unreachable(let reason)): readings[address] = .unreachable(reason)
-            case (.script(let question), .known(let server)):
-                questions[address] = question(address.node, server)
+            case (.script(_, let question), .known(let server)):
+                guard let question = question(address.node, server) else { continue }
+                if let answer = said[address.node]?[address.service.rawValue],
+                    answer.succeeded || answer.status == .exited(124)
+                {
+                    readings[address] = question.reading(beside: answer)
+                } else {
+                    questions[address] = question
+                }
             case (.members(let asked), .known(let server)):
                 let containers = server.containers.filter {
                     $0.state == .running && asked.canAnswer($0)
@@ -234,8 +241,12 @@ package struct Observer: ReadingSource {
             members: desired.membersByService(on: name), memberServices: desired.memberServices,
             beside: beside)
         // One packet of SSH carries it. What does not fit is asked afterwards.
-        if ShellWord.line(running: NodeProbe.query(request).script.text).utf8.count > 31_000 {
-            request.beside.ofMembers = [:]
+        var isTooLong: Bool {
+            ShellWord.line(running: NodeProbe.query(request).script.text).utf8.count > 31_000
+        }
+        if isTooLong {
+            request.beside.scripts = request.beside.scripts.filter { $0.key == Self.applies }
+            if isTooLong { request.beside.ofMembers = [:] }
         }
         func ask(_ request: ProbeRequest) async -> Reading<Result<Probed, ProbeFailure>> {
             await nodes.ask(

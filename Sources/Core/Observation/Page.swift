@@ -37,7 +37,7 @@ enum Pages {
 /// A page and the place where it is asked for. What the answer means for the cluster is decided once it
 /// is there, so a place may be asked before it is known who lives there.
 package struct WebQuestion: Hashable, Sendable {
-    let address: WebAddress
+    var address: WebAddress
     fileprivate let takes503: Bool
     package let read: @Sendable (WebAnswer) throws -> any Sendable
 

@@ -188,11 +188,35 @@ struct WebQuestions {
         return questions
     }
 
+    /// Asks the likely places while the nodes are being probed. Over TLS that takes each server's own certificates,
+    /// which arrive much sooner than the result of its probe.
+    mutating func askLikelyQuestions() async {
+        let (observer, likely) = (observer, likelyQuestions)
+        guard observer.desired.tls != nil else { return await ask(likely) }
+        let ofComponents = Set(components.values.compactMap { $0.subject.place.map($0.page.at) })
+        let asked = await Dictionary(grouping: Set(likely), by: \.address.node).sideBySide {
+            questions in
+            let (node, project) = (questions[0].address.node, observer.desired.project)
+            guard
+                let identity = await observer.nodes.ask(WebIdentity.question(on: node, project))
+                    .value
+            else { return [WebQuestion: Reading<any Sendable>]() }
+            let secured = questions.map { question in
+                var secured = question
+                secured.address.identity =
+                    ofComponents.contains(question) ? identity.anonymous : identity
+                return secured
+            }
+            return await Dictionary(zip(secured, secured)) { $1 }.sideBySide {
+                await observer.ask($0)
+            }
+        }
+        for found in asked.values { answers.merge(found) { $1 } }
+    }
+
     /// What is worth asking before the nodes have answered: Patroni may be at the first port of every node.
-    var likelyQuestions: [WebQuestion] {
+    private var likelyQuestions: [WebQuestion] {
         let desired = observer.desired
-        // The servers have what it takes to ask over TLS.
-        guard desired.tls == nil else { return [] }
         let first = desired.memberNodes.map {
             observer.place($0, desired.postgres.firstPorts.patroni)
         }

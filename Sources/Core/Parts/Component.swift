@@ -214,7 +214,10 @@ package enum ComponentQuestion: Sendable {
     /// A page at one of its ports. Its reader takes the few fields that count.
     case web(port: UInt16, Page<JSONValue>)
     /// On a server as it was seen, with a container or without; `nil`: there is nothing to ask.
-    case script(@Sendable (NodeName, ObservedNode) -> Question<JSONValue>?)
+    ///
+    /// `beside` is a script for `ExtraQuestions` that prints the same answer without that knowledge, and so saves a
+    /// round trip. If it fails, the question is asked afterwards.
+    case script(beside: String? = nil, @Sendable (NodeName, ObservedNode) -> Question<JSONValue>?)
     /// In the containers of the members that run on a server.
     case members(MemberQuestion)
 }

@@ -102,22 +102,25 @@ extension NodeProbe {
         fi
 
         # The project's containers: what to ask docker of them, and which of them run with Spilo's data.
-        requests= members=
+        requests= members= services=
         add() { case " $requests " in *" $1 "*) ;; *) requests="$requests $1" ;; esac; }
         if [ $with = curl ] && rest=$(curl -q -g -s -f -m 15 --noproxy '*' --unix-socket $socket \
             "http://docker$api/containers/json?all=1&filters=$filter"); then
             # One pass over what stands between the quotes: cutting the text again and again took a
             # shell longer than docker's answer. An escaped quote leaves its backslash in the word.
             set -f
-            IFS=\" key= id= running=
+            IFS=\" key= id= running= service=
             for word in $rest; do
                 case $key=$word in
                     =Id | =ImageID | =State | =Destination) key=$word; continue ;;
-                    Id=: | ImageID=: | State=: | Destination=:) key=$key:; continue ;;
-                    Id:=*[!0-9a-f]* | ImageID:=*[!0-9a-z:]*) ;;
-                    Id:=?*) id=$word running=; add "/containers/$id/json" ;;
+                    =com.docker.compose.service) key=Service; continue ;;
+                    Id=: | ImageID=: | State=: | Destination=: | Service=:) key=$key:; continue ;;
+                    Id:=*[!0-9a-f]* | ImageID:=*[!0-9a-z:]* | Service:=*[!a-z]*) ;;
+                    Id:=?*) id=$word running= service=; add "/containers/$id/json" ;;
+                    Service:=?*) service=$word ;;
                     ImageID:=?*) add "/images/$word/json" ;;
-                    State:=running | State:=paused | State:=restarting) running=$id ;;
+                    State:=running | State:=paused | State:=restarting)
+                        running=$id services="$services $service=$id" ;;
                     Destination:=\#(Spilo.paths.home) | Destination:=\#(Spilo.paths.volume))
                         members="$members $running" running= ;;
                 esac
@@ -135,6 +138,16 @@ extension NodeProbe {
 extension ExtraQuestions {
     /// As a member's script has its container.
     static let container = #""$2""#
+
+    /// A script that runs `command` in the running container of a service. It fails unless there is exactly one.
+    static func script(_ command: String, in service: ServiceName, within limit: Duration) -> String
+    {
+        """
+        set --
+        for entry in $services; do case $entry in \(service)=*) set -- "$@" "${entry#*=}" ;; esac; done
+        [ $# = 1 ] && inside \(limit.wholeSeconds) "$1" sh -c \(ShellWord.quoted(command))
+        """
+    }
 }
 
 extension CommandResult {

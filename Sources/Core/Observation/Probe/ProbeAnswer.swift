@@ -79,6 +79,7 @@ extension NodeProbe {
         }
         node.machine = sections["machine"].flatMap { (1...100).contains($0.utf8.count) ? $0 : nil }
         node.hasLogging = sections["logs"] == "told" ? true : nil
+        node.remapsUsers = sections["userns"] == "remapped" ? true : nil
         node.isBehindUFW = sections["ufw"] == "enabled" ? true : nil
         switch sections["docker"] {
         case "missing": return node

@@ -118,12 +118,16 @@ package enum NodeProbe {
         fi
 
         # Free space where docker keeps its data, and whether it is told what to do with logs.
-        root=/var/lib/docker logs=
+        root=/var/lib/docker logs= userns=
         for settings in /etc/docker/daemon.json /var/snap/docker/current/config/daemon.json \
             "$HOME/.config/docker/daemon.json"; do
             [ -r "$settings" ] || continue
             while IFS= read -r line || [ -n "$line" ]; do
                 case $line in *'"log-driver"'* | *'"log-opts"'*) logs=told ;; esac
+                case $line in *'"userns-remap"'*)
+                    value=${line#*'"userns-remap"'}
+                    case ${value%%,*} in *\"?*\"*) userns=set ;; esac ;;
+                esac
                 case $line in *'"data-root"'*:*'"'*'"'*)
                     line=${line#*'"data-root"'} line=${line#*:} line=${line#*\"} root=${line%%\"*} ;;
                 esac
@@ -161,7 +165,7 @@ package enum NodeProbe {
 
         # Work on a member's data that must not be cut short. Mostly there is none: one grep tells.
         work=
-        for place in $(grep -lE 'pg_rewind|pg_basebackup|--single|backup-(fetch|push)|pg_dump|sending backup|CHECKPOINT|shutdown checkpoint|: startup|--log-(driver|opt)' \
+        for place in $(grep -lE 'pg_rewind|pg_basebackup|--single|backup-(fetch|push)|pg_dump|sending backup|CHECKPOINT|shutdown checkpoint|: startup|--log-(driver|opt)|--userns-remap' \
             /proc/[0-9]*/cmdline 2>/dev/null); do
             place=${place%/cmdline}
             read -r name 2>/dev/null <"$place/comm" || continue
@@ -169,6 +173,8 @@ package enum NodeProbe {
             case $name in dockerd | postgres | pg_* | wal-g) ;; *) continue ;; esac
             read -r group 2>/dev/null <"$place/cgroup" || continue
             case $name:$(tr '\000' ' ' 2>/dev/null <"$place/cmdline") in
+                dockerd:*--userns-remap*--log-* | dockerd:*--log-*--userns-remap*) logs=told userns=set; continue ;;
+                dockerd:*--userns-remap*) userns=set; continue ;;
                 dockerd:*) logs=told; continue ;;
                 pg_rewind:*) kind=rewind ;;
                 postgres:*--single*) kind=recovery ;;
@@ -184,6 +190,7 @@ package enum NodeProbe {
         done
         section work "$work"
         section logs "$logs"
+        [ -z "$userns" ] || section userns remapped
         if [ -r /etc/ufw/ufw.conf ] && grep -q '^ENABLED=yes' /etc/ufw/ufw.conf &&
             ! grep -qs -e '-i br-+ .*-j ACCEPT' /etc/ufw/user.rules; then
             section ufw enabled

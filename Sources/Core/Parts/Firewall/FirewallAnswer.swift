@@ -58,22 +58,10 @@ struct FirewallAnswer: Equatable {
         let (table, digest) = (rest(after: "table inet "), rest(after: loaded))
         let written = FirewallRules(on: shown)
         let rules = written?.json
-        // It runs beside nft, so that a plan does not wait for it.
-        let copies = """
-            { copies=$(docker ps -aq --filter "name=^/?${table#matriarch_}-copy-" 2> /dev/null) &&
-              [ -z "$copies" ] && echo no-copies; } &
-
-            """
         let range = FirewallRules.copiesPorts
         let isRangeUsed = (shown.neighbours ?? []).contains {
             $0.isProgram == true && $0.ports.contains { range.contains($0.host) }
         }
-        // Only then: ss reads every process to name the listeners.
-        let ssh = """
-            ss -Hltnp 'sport >= :\(range.lowerBound) and sport <= :\(range.upperBound)' |
-              awk '/"(sshd|dropbear)/ { sub(/.*:/, "", $4); print "ssh:" $4 }'
-
-            """
         return Question(on: node, within: .seconds(20)) { output in
             let words = String(decoding: output.prefix(400), as: UTF8.self).split(separator: "\n")
             return .object([
@@ -82,26 +70,58 @@ struct FirewallAnswer: Equatable {
             ])
         } script: {
             """
-            table=\(try ShellWord.quote(table))
-            trap wait EXIT
-            \(written?.hasCopies == true ? copies : "")\(isRangeUsed ? ssh : "")\
-            ! grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf || echo ufw
-            [ ! -d /run/systemd/system ] || echo systemd
-            wanted=/etc/systemd/system/multi-user.target.wants
-            [ ! -e "$wanted/$table.service" ] || echo unit
-            [ ! -e "/etc/systemd/system/docker.service.d/$table.conf" ] || echo drop-in
-            [ ! -e $wanted/firewalld.service ] || echo firewalld
-            [ ! -e /etc/systemd/system/sysinit.target.wants/nftables.service ] || echo nftables.service
-            command -v nft > /dev/null || exit 0
-            echo nft
-            tables=$(nft list tables)
-            printf '%s\\n' "$tables" | grep -Fqx "table inet $table" || exit 0
-            echo table
-            [ "$(\(Self.digest(of: "\"$table\"")))" != \(try ShellWord.quote(digest)) ] || echo intact
-
+            table=\(try ShellWord.quote(table)) digest=\(try ShellWord.quote(digest))
+            copies=\(written?.hasCopies == true ? "1" : "") listeners=\(isRangeUsed ? "1" : "")
+            \(script)
             """
         }
     }
+
+    /// The same question for `ExtraQuestions`. If it is slow, it fails and is asked again after the probe, so that it
+    /// cannot make the whole server unknown.
+    static let beside =
+        "directory=$directory timeout 5 sh -c \(ShellWord.quoted(scriptWithRulesFile)) || exit 1"
+
+    /// Here the server itself reads the file of the rules.
+    private static let scriptWithRulesFile = """
+        set -eu
+        table= digest= copies= listeners=$(ss -Hltn \(copiesFilter) 2> /dev/null) || :
+        [ ! -e "$directory/\(Firewall.path)" ] || while IFS= read -r line; do
+          case $line in
+            'table inet '*) table=${table:-${line#table inet }} ;;
+            '\(loaded)'*) digest=${line##* } ;;
+            *'"hasCopies":true'*) copies=1 ;;
+          esac
+        done < "$directory/\(Firewall.path)"
+        \(script)
+        """
+
+    private static let copiesFilter =
+        "'sport >= :\(FirewallRules.copiesPorts.lowerBound) and sport <= :\(FirewallRules.copiesPorts.upperBound)'"
+
+    /// Docker is asked while nft runs. Listeners are named only if there are any, because ss reads every process for
+    /// that.
+    private static let script = """
+        trap wait EXIT
+        [ -z "$copies" ] || { copies=$(docker ps -aq --filter "name=^/?${table#matriarch_}-copy-" 2> /dev/null) &&
+          [ -z "$copies" ] && echo no-copies; } &
+        [ -z "$listeners" ] || ss -Hltnp \(copiesFilter) |
+          awk '/"(sshd|dropbear)/ { sub(/.*:/, "", $4); print "ssh:" $4 }'
+        ! grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf || echo ufw
+        [ ! -d /run/systemd/system ] || echo systemd
+        wanted=/etc/systemd/system/multi-user.target.wants
+        [ ! -e "$wanted/$table.service" ] || echo unit
+        [ ! -e "/etc/systemd/system/docker.service.d/$table.conf" ] || echo drop-in
+        [ ! -e $wanted/firewalld.service ] || echo firewalld
+        [ ! -e /etc/systemd/system/sysinit.target.wants/nftables.service ] || echo nftables.service
+        command -v nft > /dev/null || exit 0
+        echo nft
+        tables=$(nft list tables)
+        printf '%s\\n' "$tables" | grep -Fqx "table inet $table" || exit 0
+        echo table
+        [ "$(\(digest(of: "\"$table\"")))" != "$digest" ] || echo intact
+
+        """
 }
 
 extension Observed {

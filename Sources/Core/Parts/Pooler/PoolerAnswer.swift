@@ -135,12 +135,14 @@ extension Observed {
 
 extension Pooler {
     package var question: ComponentQuestion? {
-        .script { node, shown in
+        let limit = Duration.seconds(15)
+        return .script(beside: ExtraQuestions.script(look, in: Self.service, within: limit)) {
+            node, shown in
             guard let container = shown.container(Self.service), container.state == .running else {
                 return nil
             }
             return Question(
-                on: node, within: .seconds(15), read: { try PoolerAnswer($0).json }
+                on: node, within: limit, read: { try PoolerAnswer($0).json }
             ) {
                 "docker exec \(try ShellWord.quote(container.id)) sh -c \(ShellWord.quoted(look))\n"
             }
@@ -154,7 +156,9 @@ extension Pooler {
         return """
             console() {
               timeout 3 psql -X -q -w -A -P footer=off -h \(PoolerText.scratch) -p "$1" -U pgbouncer \
-            -c 'SHOW VERSION' -c 'SHOW STATE' -c 'SHOW POOLS' pgbouncer
+            -c 'SHOW VERSION' -c 'SHOW STATE' -c 'SHOW POOLS' pgbouncer && return
+              [ $? != 124 ] || echo "PgBouncer's console did not respond within 3 s" >&2
+              return 1
             }
             said=$(console \(writePort)) || exit
             echo "$said"
