@@ -80,6 +80,28 @@ struct CertificateTests {
         #expect(try !plan(world).plan.steps.contains { $0.action.task is GiveCertificates })
     }
 
+    @Test("each program must have a key of its own, and HAProxy's must not name another server")
+    func keyOfEachProgram() throws {
+        var world = try world()
+        try give(&world)
+        let node = try #require(world.observed.nodes["node-1"]?.value)
+        let files = [CertificateFile.server, .client, .server(of: .haproxy)]
+        #expect(Set(files.compactMap { node.certificates(in: $0).first?.keyIdentifier }).count == 3)
+        #expect(try verifies(files[2], in: world, "-verify_ip", "10.0.0.11"))
+        #expect(try verifies(files[2], in: world, "-verify_hostname", "db.shop.example"))
+        #expect(try !verifies(files[2], in: world, "-verify_ip", "10.0.0.13"))
+    }
+
+    @Test("a key that an earlier version shared between programs must not be drift")
+    func sharedKey() throws {
+        var world = try world()
+        try give(&world)
+        let text = try #require(world.observed.nodes["node-1"]?.value?.text(of: .server))
+        let path = CertificateFile.server(of: .haproxy).path
+        world.observed.write([FileSpec(path: path, content: ResolvedText(text))], on: "node-1")
+        #expect(try !plan(world).plan.steps.contains { $0.action.task is GiveCertificates })
+    }
+
     @Test("an authority below another one must sign, and etcd must trust it alone")
     func intermediate() throws {
         var world = try world(Self.own)
@@ -126,7 +148,9 @@ struct CertificateTests {
         try give(&world, accepting: [.authority])
         #expect(world.observed.nodes["node-1"]?.value?.certificates?.signers.count == 2)
         #expect(try plan(world).plan.hazards == [])
+        #expect(try plan(world).promises().contains { $0.code == .checkSingleCA })
         try give(&world, accepting: [.authority])
+        #expect(try !plan(world).promises().contains { $0.code == .checkSingleCA })
         #expect(world.observed.nodes["node-1"]?.value?.certificates?.signers.count == 1)
         #expect(try verifies(.server, in: world))
     }

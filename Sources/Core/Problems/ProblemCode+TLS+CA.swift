@@ -73,4 +73,15 @@ extension ProblemCode {
             Finish the rotation with `matriarch apply --accept authority`, which recreates the etcd members one at a \
             time.
             """)
+
+    static let checkSingleCA = Self(
+        "check-single-ca", "Only the current CA is trusted",
+        cause: """
+            This check is listed only while a rotation of the CA is unfinished. Until then, the certificates that the \
+            previous CA signed remain valid, including those of a server that was removed or compromised.
+            """,
+        remedy: """
+            Give your applications the new CA's certificate. Then run `matriarch apply --accept authority` until the \
+            plan is empty (docs/network.md).
+            """)
 }

@@ -29,7 +29,8 @@ enum CertificateFault: Equatable {
             guard let own = node.certificates?.own[file.path] else {
                 return .missing(path: file.path)
             }
-            return Self(of: own, file, for: names, at: node.clock, topology)
+            let required = topology.certificateNames(in: file, on: name, among: names)
+            return Self(of: own, file, for: required, atMost: names, at: node.clock, topology)
         }
         let isCutOff = node.hasUnloadedCertificates
         guard let fault = faults.min(by: { $0.rank < $1.rank }) ?? (isCutOff ? .notLoaded : nil)
@@ -53,12 +54,12 @@ enum CertificateFault: Equatable {
     }
 
     private init?(
-        of own: HeldCertificates.Own, _ file: CertificateFile, for names: [String], at now: Int64?,
-        _ topology: Topology
+        of own: HeldCertificates.Own, _ file: CertificateFile, for required: [String],
+        atMost names: [String],
+        at now: Int64?, _ topology: Topology
     ) {
         let has = Set(own.names.map(\.asCertificateName))
-        let lacking =
-            file.content == .server ? names.filter { !has.contains($0.asCertificateName) } : []
+        let lacking = required.filter { !has.contains($0.asCertificateName) }
         // Addresses and container names may be in use until the plan finishes, so only a later renewal drops them.
         let declared = Set(names.map(\.asCertificateName))
         let surplus = own.names.filter {

@@ -94,11 +94,32 @@ extension Topology {
         names +=
             servers.flatMap { [$0.address, $0.advertisedAddress] } + (desired.tls?.names ?? [])
         if let name = desired.dnsName { names.append(name) }
-        if desired.isSingleNode {
-            names += (members.map(\.composeService) + desired.etcd.members.map(\.composeService))
-                .map(\.rawValue)
+        return Set(names + memberHostNames).sorted()
+    }
+
+    /// The part of a server's `names` that belongs in one of its files. HAProxy and PgBouncer are the most exposed
+    /// programs, so their certificates do not contain another server's address.
+    func certificateNames(
+        in file: CertificateFile, on node: NodeName, among names: [String]
+    ) -> [String] {
+        guard file.content == .server else { return [] }
+        guard file.holder != .members else { return names }
+        func addresses(_ nodes: [Node]) -> [String] {
+            nodes.flatMap { [$0.address, $0.advertisedAddress] }
         }
-        return Set(names).sorted()
+        let own =
+            addresses(desired.nodes.filter { $0.name == node }) + TLS.builtInNames
+            + (desired.tls?.names ?? []) + [desired.dnsName].compactMap(\.self)
+        let others = Set((addresses(desired.nodes) + memberHostNames).map(\.asCertificateName))
+            .subtracting(own.map(\.asCertificateName))
+        return names.filter { !others.contains($0.asCertificateName) }
+    }
+
+    /// On a single server, the members of PostgreSQL and etcd reach each other by their services' names.
+    private var memberHostNames: [String] {
+        guard desired.isSingleNode else { return [] }
+        return (members.map(\.composeService) + desired.etcd.members.map(\.composeService))
+            .map(\.rawValue)
     }
 
     var nodesWithContainers: Set<NodeName> {
@@ -181,7 +202,7 @@ extension ObservedNode {
         }
         let text = files[HAProxy.configurationPath]?.content.reveal() ?? ""
         return text.holds(CertificateFile.server(of: .haproxy).inside)
-            ? WebIdentity(authorities: self.text(of: .authorities)) : nil
+            ? webIdentity.anonymous : nil
     }
 }
 

@@ -172,12 +172,15 @@ struct CertificateStage: Stage {
         guard let shown = situation.node(name), let authority = encryption.authority,
             causesToTrust(name, shown).isEmpty
         else { return false }
-        let names = Set(survey.declared(on: name).names.map(\.asCertificateName))
+        let names = survey.declared(on: name).names
         return situation.topology.certificateFiles(on: name).filter(\.hasKey).allSatisfy { file in
             guard let own = shown.certificates?.own[file.path] else { return false }
+            let has = Set(own.names.map(\.asCertificateName))
+            let required = situation.topology.certificateNames(in: file, on: name, among: names)
             return own.signer == authority
                 && own.life == situation.desired.tls?.lifetime.wholeSeconds
-                && (file.content == .client || Set(own.names.map(\.asCertificateName)) == names)
+                && has.isSuperset(of: required.map(\.asCertificateName))
+                && has.isSubset(of: names.map(\.asCertificateName))
         }
     }
 

@@ -82,7 +82,6 @@ struct GiveCertificates: Action.Task {
             let authority = try Authority(
                 of: facts.topology.desired, facts.blueprint.authoritySecrets)
         else { throw MissingFact("the CA's secret was not provided") }
-        let texts = try texts(by: authority, shown, facts)
         let running = shown.containers.filter { $0.state == .running }
         let readers = CertificateReaders(running, facts.topology.desired)
         let wanted =
@@ -92,8 +91,9 @@ struct GiveCertificates: Action.Task {
                 $0 != .ofMembers || verb == .checkMembers
                     || !facts.topology.encryption.lenient.contains(node)
             }
+        let texts = try texts(of: wanted, by: authority, shown, facts)
         return [Self.enclosure(of: wanted)]
-            + wanted.compactMap { file in texts[file.content].map { readers.spec(file, $0) } }
+            + wanted.compactMap { file in texts[file].map { readers.spec(file, $0) } }
     }
 
     /// The files in which the server holds a certificate from this CA. A server cannot obtain a client
@@ -118,17 +118,21 @@ struct GiveCertificates: Action.Task {
         return files
     }
 
+    /// Each certificate gets a key of its own.
     private func texts(
-        by authority: Authority, _ shown: ObservedNode, _ facts: Facts
-    ) throws -> [CertificateFile.Content: Secret] {
+        of files: [CertificateFile], by authority: Authority, _ shown: ObservedNode, _ facts: Facts
+    ) throws -> [CertificateFile: Secret] {
         let known = shown.certificates(in: .authorities)
         let chain = try authority.certificates(among: known)
         let keepsFormer = !facts.topology.encryption.endsFormer
         let signers = keepsFormer ? shown.certificates(in: .signers) : []
-        var texts: [CertificateFile.Content: Secret] = [
-            .signers: Secret(Array(chain.prefix(1)).pem(and: signers)),
-            .authorities: Secret(chain.pem(and: keepsFormer ? signers + known : [])),
-        ]
+        var texts: [CertificateFile: Secret] = [:]
+        for file in files where !file.hasKey {
+            texts[file] = Secret(
+                file.content == .signers
+                    ? Array(chain.prefix(1)).pem(and: signers)
+                    : chain.pem(and: keepsFormer ? signers + known : []))
+        }
         guard let terms else { return texts }
         let life = try life(of: terms.lifetime, by: shown.clock, facts)
         if let end = authority.ends, end < life.upperBound {
@@ -137,9 +141,16 @@ struct GiveCertificates: Action.Task {
                     + " server certificate would outlive it: renew the CA certificate, or shorten tls.lifetime"
             )
         }
-        texts[.server] = try authority.issue(
-            to: "\(node)", names: terms.names, life: life, chain: chain)
-        texts[.client] = try authority.issue(to: "\(node)", names: [], life: life, chain: chain)
+        for file in files where file.hasKey {
+            let names = facts.topology.certificateNames(in: file, on: node, among: terms.names)
+            // A certificate without names would be a client certificate, which etcd admits.
+            guard file.content == .client || !names.isEmpty else {
+                throw MissingFact(
+                    "the certificate in \(file.path) would be valid for none of \(node)'s addresses: run matriarch apply"
+                )
+            }
+            texts[file] = try authority.issue(to: "\(node)", names: names, life: life, chain: chain)
+        }
         return texts
     }
 

@@ -81,6 +81,20 @@ extension TLS {
                     ? "all observed members use TLS"
                     : "without TLS: \(plain.joined(separator: ", "))",
                 remedy: "matriarch apply"),
+        ] + previousCACheck(look)
+    }
+
+    /// A rotation revokes nothing until its second apply. The check appears only while it fails.
+    private func previousCACheck(_ look: Look) -> [Promise] {
+        let nodes = look.observed.nodes.filter { $1.value?.certificates?.signers.count ?? 0 > 1 }
+        guard !nodes.isEmpty else { return [] }
+        return [
+            Promise(
+                code: .checkSingleCA, "only the current CA is trusted", .broken,
+                "a previous CA is still trusted on \(nodes.keys.sorted().map(\.rawValue).abridged)",
+                remedy:
+                    "give all applications the new CA (matriarch ca --declared), and then finish the"
+                    + " rotation: matriarch apply --accept authority")
         ]
     }
 
