@@ -11,7 +11,8 @@ extension ProblemCode {
             .undeclaredDatabase, .otherDatabases, .unrecognizedPatroni, .existingEtcdMember,
             .serviceNameMismatch, .projectNetworkMismatch, .networkNotConnected, .hostNetwork,
             .hostNetworkPorts, .etcdLoopbackOnly, .portsExposed, .plaintextAllowed,
-            .plaintextRestricted, .plaintextStillAccepted,
+            .plaintextRestricted, .plaintextStillAccepted, .dockerUserNamespace,
+            .removedServerCredentials,
         ])
 
     static let serverUnreachable = Self(
@@ -48,6 +49,30 @@ extension ProblemCode {
             """,
         remedy: """
             Install both on the server, or run `matriarch prepare` (docs/start.md).
+            """)
+
+    static let dockerUserNamespace = Self(
+        "docker-user-namespace", "Docker remaps the user IDs of containers",
+        cause: """
+            The server's Docker daemon runs with `userns-remap`. The TLS keys and the backup settings are readable \
+            only by the host's user IDs 101 and 99, which no container has under that setting. The members would not \
+            start, or would not archive WAL.
+            """,
+        remedy: """
+            Use a server whose Docker daemon does not set `userns-remap`. Removing the setting from a server hides its \
+            existing containers and volumes, so treat that as replacing the server (docs/replace-server.md).
+            """)
+
+    static let removedServerCredentials = Self(
+        "removed-server-credentials", "A removed server still has the cluster's credentials",
+        cause: """
+            Matriarch cannot delete anything on a server that is no longer in the manifest. Its disks hold the data, \
+            the passwords, the S3 credentials and, with `tls`, certificates that etcd and Patroni accept until they \
+            expire.
+            """,
+        remedy: """
+            Erase the server's disks. If you cannot, or if the server was compromised, revoke its credentials as \
+            docs/replace-server.md describes.
             """)
 
     static let composeOutdated = Self(

@@ -233,6 +233,7 @@ struct EtcdStage: Stage {
     private func remove(_ name: EtcdName, besides: [EtcdName], after last: inout [StepID]) {
         guard draft.isEverythingSeen([name], before: "a member is removed from etcd")
         else { return }
+        reportRemovedServer(of: name)
         last = [
             draft.add(
                 "remove-etcd:\(name)", .etcd(.remove, name), because: [.leftManifest],
