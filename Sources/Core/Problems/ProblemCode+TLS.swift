@@ -8,6 +8,7 @@ extension ProblemCode {
             .certificateClockSkew, .certificatePathOccupied, .tlsNeedsEtcd, .tlsRemoved,
             .checkCertificateRenewal, .checkMemberTLS, .checkClientTLS, .certificateCAMismatch,
             .caExpiring, .caSecretWeak, .caRotation, .caRotationBlocked, .caPreviousTrusted,
+            .checkSingleCA,
         ])
 
     static let certificateExpiring = Self(

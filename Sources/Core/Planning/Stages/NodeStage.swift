@@ -10,6 +10,7 @@ struct NodeStage: Stage {
 
     private func prepare(_ node: NodeName, _ shown: ObservedNode) {
         guard hasTools(node, shown) else { return }
+        draft.refuseRemappedUsers(on: node, shown)
         var last: [StepID] = []
         let files = FileDifference(situation).changes(on: node)
         let foreign = FileDifference(situation).foreign(on: node, shown)

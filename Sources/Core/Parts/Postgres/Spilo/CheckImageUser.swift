@@ -39,13 +39,28 @@ struct CheckImageUser: Action.Task, PreflightCheck {
 }
 
 extension Draft {
+    private var hasPrivateFiles: Bool {
+        situation.desired.tls != nil || situation.desired.components[Backups.self] != nil
+    }
+
+    /// Under `userns-remap`, no container has the user ID that owns the private files.
+    func refuseRemappedUsers(on node: NodeName, _ shown: ObservedNode) {
+        guard shown.remapsUsers == true, hasPrivateFiles,
+            situation.desired.connectedNodes.contains(node)
+        else { return }
+        block(
+            code: .dockerUserNamespace, node,
+            seen: "docker runs with userns-remap, so containers could not read their private files",
+            expected: "a docker without userns-remap for tls and backups",
+            remedy: "Use another server, or a docker without that setting.")
+    }
+
     /// The check that has to pass before a member is created or recreated. An image needs none where the leader
     /// already reads its private files with it.
     func checkImageUser(before action: Action) -> StepID? {
-        let desired = situation.desired
         guard case .container(let verb, let address, .postgres) = action,
             [.create, .recreate].contains(verb),
-            desired.tls != nil || desired.components[Backups.self] != nil,
+            hasPrivateFiles,
             let image = situation.blueprint.spec(address)?.image
         else { return nil }
         if let leader = situation.health.leader.flatMap({ situation.container(of: $0) }),
