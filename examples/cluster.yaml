@@ -306,6 +306,7 @@ firewall:
   clients: [198.51.100.0/24]    # may connect to the database
   monitoring: [10.0.9.5]        # optional; may query Patroni's REST API and HAProxy's statistics
   servers: [10.0.0.254]         # optional; other source addresses of the servers' connections (NAT)
+  boot: systemd                 # optional; manual if your boot scripts load the rules on servers without systemd
 
 # Optional, and only needed while `matriarch migrate` moves an existing database into this cluster. See
 # docs/migrate.md.

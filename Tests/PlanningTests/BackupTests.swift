@@ -391,6 +391,19 @@ struct BackupTests {
         #expect(try place() == "node-1")
     }
 
+    @Test("the copy for a single table must publish no port")
+    func copyForTable() throws {
+        var world = try backedUp()
+        world.change("node-2") { $0.freeSpace = .mebibytes(90 << 10) }
+        let copy = try RestoredCopy(
+            in: Look(world.desired, nil, world.observed, options: PlanOptions()))
+        for isForClients in [true, false] {
+            let command = try copy.keep(
+                as: "a", at: .latest, from: .current, isForClients: isForClients)
+            #expect(command.script.text.contains("--publish") == isForClients)
+        }
+    }
+
     /// Docker had refused the name, and only its hint at `docker run --help` was shown.
     @Test("a second copy of a name, and a second proof, must be refused with what to do")
     func secondCopy() throws {

@@ -108,5 +108,12 @@ struct FirewallPacketTests {
         let answer = await servers.ask(FirewallAnswer.question(on: "a", shown))
         #expect(
             answer.value.map(FirewallAnswer.init).map { $0.lack == nil && $0.hasNoCopies } == true)
+        let beside = servers.run(
+            Script(
+                preluded: "directory=\(folder.path)\n" + FirewallAnswer.beside, limit: .seconds(20)),
+            on: "a")
+        #expect(
+            Set((beside?.output ?? "").split(separator: "\n").map(String.init))
+                == Set((answer.value?["found"]?.array ?? []).compactMap(\.string)))
     }
 }

@@ -91,9 +91,10 @@ struct EarlierFilesTests {
             "reload:haproxy@db-2",
         ],
         // The backup scripts are replaced, the pooler's lookup function is secured, and PgBouncer gets its
-        // limits and stops ignoring `options`.
+        // limits and stops ignoring `options`. The firewall closes direct routes to restored copies.
         "715f83b": [
-            "write:node-1", "write:node-2", "write:node-3", "database:crm", "reload:pooler@node-1",
+            "write:node-1", "write:node-2", "write:node-3", "firewall:node-2", "firewall:node-3",
+            "firewall:node-1", "database:crm", "reload:pooler@node-1",
             "reload:pooler@node-2",
         ],
     ]

@@ -35,11 +35,12 @@ extension ProblemCode {
         kinds: [.firewall],
         cause: """
             The rules are loaded, but no systemd unit is enabled to load them at boot. The status is yellow. On a \
-            server without systemd it stays yellow, because Matriarch cannot check other boot mechanisms.
+            server without systemd it stays yellow by default, because Matriarch cannot check other boot mechanisms.
             """,
         remedy: """
             Run `matriarch apply`, which installs and enables the unit. Without systemd, configure the server to run \
-            `nft -f` with the file `firewall/rules.nft` in the project directory at boot.
+            `nft -f` with the file `firewall/rules.nft` in the project directory at boot, and then set \
+            `firewall.boot: manual`.
             """)
 
     static let firewallUnreadable = Self(

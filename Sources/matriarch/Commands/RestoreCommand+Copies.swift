@@ -8,7 +8,8 @@ extension RestoreCommand {
     }
 
     func makeCopy(
-        _ name: String, of moment: RecoveryTarget, _ source: Backups.Source, _ desired: Desired
+        _ name: String, of moment: RecoveryTarget, _ source: Backups.Source, _ desired: Desired,
+        isForClients: Bool = true
     ) async throws -> MadeCopy {
         var chosen: RestoredCopy?
         let said = try await BackupCommand.perform(desired, as: .init("restore")) { look in
@@ -21,7 +22,9 @@ extension RestoreCommand {
             let copy = try RestoredCopy(of: source.size, isKept: true, in: look)
             chosen = copy
             Console.complain(["restoring on \(copy.node)"])
-            return (copy.node, try copy.keep(as: name, at: moment, from: backupSource))
+            let command = try copy.keep(
+                as: name, at: moment, from: backupSource, isForClients: isForClients)
+            return (copy.node, command)
         }
         guard let chosen, let port = said.split(separator: UInt8(ascii: "\n")).last else {
             throw Failure("the server did not report the port of the copy; see matriarch status")

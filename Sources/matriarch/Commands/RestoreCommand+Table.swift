@@ -15,7 +15,8 @@ extension RestoreCommand {
         }
         try await onLeader(programs.check, Streams(input: nil))
         let copyName = "\(name.prefix(50))-table"
-        let copy = try await makeCopy(copyName, of: moment, source, desired).copy
+        let copy = try await makeCopy(copyName, of: moment, source, desired, isForClients: false)
+            .copy
         var outcome = Result<Void, any Error>.success(())
         do {
             try await pipe { input in

@@ -28,7 +28,7 @@ enum CopyLogins {
         shift 2
         if [ -e \(file) ]; then
           [ -e "$notes-restored.json" ] || is_copy=1 "$archive" restore "$@" || exit
-          sed -i 's/^host /#&/' "$notes-hba.conf"
+          sed -i 's/^host/#&/' "$notes-hba.conf"
           (
             export PGHOST="$notes-socket"
             until pg_isready -q; do sleep 0.1; done
@@ -36,7 +36,7 @@ enum CopyLogins {
         psql -X -q -w -1 -v ON_ERROR_STOP=1 -v VERBOSITY=terse -U postgres -f \(file) \
         > "$notes-logins.log" 2>&1
             then
-              sed -i 's/^#host /host /' "$notes-hba.conf" && kill -HUP $$ && rm \(file)
+              sed -i 's/^#host/host/' "$notes-hba.conf" && kill -HUP $$ && rm \(file)
               echo '\(ready)'
             else
               kill -INT $$

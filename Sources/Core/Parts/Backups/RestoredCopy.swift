@@ -18,6 +18,8 @@ package struct RestoredCopy: Sendable {
     private let closedRoles: [String]
     /// Ports that the manifest gives to others. The firewall leaves them open, also while nothing listens there.
     private let takenPorts: [UInt16]
+    /// `nil`: the members on that server have no certificate that the copy could present.
+    private let tls: TLS?
 
     /// On the server with the most room for it, and not beside the leader where another one will do.
     /// - Parameters:
@@ -55,7 +57,7 @@ package struct RestoredCopy: Sendable {
                 image: container.isImageGone == true ? container.image.text : container.imageID,
                 member: container.id,
                 hasOldLocales: container.variable("USE_OLD_LOCALES")?.reveal() == "true",
-                hasLeader: place.node == leaders)
+                hasCertificates: container.hasCertificates, hasLeader: place.node == leaders)
         }
         let needed = Self.room(for: size ?? ByteCount(0))
         let quiet = servers.filter { !$0.hasLeader && $0.free > needed }
@@ -77,8 +79,9 @@ package struct RestoredCopy: Sendable {
         (hasOldLocales, member) = (best.hasOldLocales, best.member)
         closedRoles = desired.postgres.catalog.roles.filter(\.value.hasRules).keys.sorted()
         takenPorts = look.topology.portsTakenFromCopies(on: best.node).sorted()
+        tls = best.hasCertificates ? desired.tls : nil
         let server = desired.node(best.node)
-        // A copy has no TLS, so it must not cross the internet. Otherwise it is as open as the members are.
+        // A copy admits only private networks. Within those, it is as open as the members are.
         tunnel = desired.usesPublicAddresses ? server?.login : nil
         let loopback = tunnel == nil ? nil : "127.0.0.1"
         address = loopback ?? server?.advertisedAddress ?? best.node.rawValue
@@ -97,6 +100,7 @@ package struct RestoredCopy: Sendable {
         var image: String
         var member: String
         var hasOldLocales: Bool
+        var hasCertificates: Bool
         var hasLeader: Bool
     }
 
@@ -126,15 +130,17 @@ package struct RestoredCopy: Sendable {
     /// - Parameters:
     ///   - name: of the copy, for people.
     ///   - source: `current` stands for whichever lineage has that moment.
+    ///   - isForClients: without it, the copy publishes no port.
     package func keep(
-        as name: String, at moment: RecoveryTarget, from source: BackupSource
+        as name: String, at moment: RecoveryTarget, from source: BackupSource,
+        isForClients: Bool = true
     ) throws(UnquotableText) -> Command {
         let container = try ShellWord.quote(Self.container(name, project))
         let isTaken = takenPorts.map { "[ $port = \($0) ] || " }.joined()
         let start = try run(
             "copy-\(name)",
             "--detach --shm-size 256m --volume \(container):\(Spilo.paths.volume)"
-                + " --publish \(try ShellWord.quote(publishing))\"$port\":5432",
+                + (isForClients ? try optionsForClients : ""),
             Self.asPostgres(by: "sh -c \(ShellWord.quoted(CopyLogins.serve)) sh "),
             "serve \(Backups.target(moment, in: source == .current ? BackupSource(argument: data) : source))"
         )
@@ -178,6 +184,20 @@ package struct RestoredCopy: Sendable {
                 echo "$port"
 
                 """, limit: MakeBackup.limit)
+    }
+
+    /// The port, and the members' server certificate. The copy does not get their client certificate for etcd.
+    private var optionsForClients: String {
+        get throws(UnquotableText) {
+            let port = " --publish \(try ShellWord.quote(publishing))\"$port\":5432"
+            guard let tls else { return port }
+            let file = CertificateFile.server
+            // With --volume, Docker would create a directory there once the file has been removed.
+            let mount = try ShellWord.quote(
+                "type=bind,source=\(project.directory)/\(file.path),target=\(file.inside),readonly")
+            return port + " --mount \(mount) --env COPY_CERTIFICATE=\(file.inside)"
+                + (tls.isRequired ? " --env COPY_REQUIRES_TLS=1" : "")
+        }
     }
 
     /// As docker calls one that `keep` has made.

@@ -409,8 +409,8 @@ recover() { # TIME|latest [DATA]
     mkdir -p -m 700 "$PGDATA/pg_wal"
     # Patroni leaves empty ones there, which Postgres takes for further targets.
     sed -i '/^recovery_target/d' "$PGDATA"/postgresql*.conf
-    # It has no TLS, so it is for private networks.
-    { say "local all all trust" && printf 'host all all %s md5\n' samehost samenet 10.0.0.0/8 \
+    # It may have no TLS, so it is for private networks.
+    { say "local all all trust" && printf "host${COPY_REQUIRES_TLS:+ssl}"' all all %s md5\n' samehost samenet 10.0.0.0/8 \
         172.16.0.0/12 192.168.0.0/16 169.254.0.0/16 100.64.0.0/10 fc00::/7 fe80::/10; } \
         >"$notes-hba.conf"
     for file in fetch.log postgres.log libraries; do : >"$notes-$file"; done
@@ -510,6 +510,8 @@ serve() { # TIME|latest [DATA]
     # Earlier versions made none.
     mkdir -p "$notes-socket"
     programs
+    [ ! "${COPY_CERTIFICATE:-}" ] || settings="$settings -c ssl=on -c ssl_ca_file= -c ssl_crl_file= \
+        -c ssl_cert_file=$COPY_CERTIFICATE -c ssl_key_file=$COPY_CERTIFICATE"
     # shellcheck disable=SC2046,SC2086 # one word a setting
     exec postgres -D "$PGDATA" $settings $(cat "$notes-libraries") -c "listen_addresses=*"
 }

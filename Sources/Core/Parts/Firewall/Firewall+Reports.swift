@@ -10,7 +10,9 @@ extension Firewall {
                 concerns.tell(
                     code: .firewallNotLoaded, .firewall, .critical, of: .server(node),
                     "\(node) \(lack)", remedy: again)
-            } else if !answer.isLoadedAtBoot(for: concerns.situation.desired) {
+            } else if !answer.isLoadedAtBoot(for: concerns.situation.desired),
+                answer.hasServiceManager || !isBootManual
+            {
                 concerns.tell(
                     code: .firewallNotPersistent, .firewall, .warning, of: .server(node),
                     "\(node) \(answer.riskAtBoot)",

@@ -14,6 +14,8 @@ package struct Firewall: DeclaredPart {
     var monitoring: [String]
     /// Source addresses of the servers, besides those under `nodes`.
     var servers: [String]
+    /// The user has made the servers without systemd load the rules at boot.
+    var isBootManual: Bool
 
     package static let keys = [
         Key(
@@ -27,19 +29,26 @@ package struct Firewall: DeclaredPart {
         Key(
             "servers", .list(of: .text(.network), atLeast: 0),
             "Other addresses that the servers' connections arrive from, such as a NAT gateway's."),
+        Key(
+            "boot", .words(["systemd", "manual"]),
+            "What loads the rules at boot. With manual, a server without systemd causes no warning,"
+                + " because your own boot scripts load the rules there. Default: systemd."),
     ]
 
     package init(_ view: View) {
         clients = view["clients"].texts
         monitoring = view["monitoring"].texts
         servers = view["servers"].texts
+        isBootManual = view["boot"].text == "manual"
     }
 
     package func keeps(_ path: String, on _: NodeName, beside _: Set<ServiceName>, _: Topology)
         -> Bool
     { true }
 
-    package var question: ComponentQuestion? { .script { FirewallAnswer.question(on: $0, $1) } }
+    package var question: ComponentQuestion? {
+        .script(beside: FirewallAnswer.beside) { FirewallAnswer.question(on: $0, $1) }
+    }
 
     package static func plan(_ draft: Draft, at moment: PlanMoment) {
         switch moment {

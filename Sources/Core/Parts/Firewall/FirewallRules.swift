@@ -180,6 +180,8 @@ extension FirewallRules {
             "ct direction reply accept",
         ]
         rules += set(inside).map { [#"fib daddr oifname "br-*" \#($0) drop"#] } ?? []
+        // Restored copies are on Docker's default network.
+        if hasCopies { rules.append(#"fib daddr oifname "docker0" tcp dport 5432 drop"#) }
         rules.append("fib daddr type != local accept")
         rules += closed.map { ["tcp sport \(Self.strangersPorts) \($0) drop"] } ?? []
         rules += accept(servers, at: closed) + accept(clients, at: set(forClients, copies))
