@@ -138,8 +138,10 @@ package final class Draft {
         if let member = action.startedMember { restarted.insert(member) }
         if disruption == .outage { hazards.insert(.outage) }
         if disruption == .dataLoss { hazards.insert(.dataLoss) }
-        let holds = topology.desired.components.all.flatMap {
-            $0.holds(during: action, costing: disruption, topology)
+        let holds = topology.desired.components.all.flatMap { part in
+            part.holds(during: action, costing: disruption, topology).filter {
+                !(part is any Component) || mayExist(ContainerAddress(part.service, on: $0.node))
+            }
         }
         if holds.contains(where: { $0.lastResort != nil }) { hazards.insert(.endSessions) }
         if !holds.isEmpty { after += checkpoint(before: action, after: after) }
@@ -161,6 +163,14 @@ package final class Draft {
         steps.append(step)
         if case .patroni(.switchover(_, let successor)) = action { leader = successor }
         return id
+    }
+
+    /// `false` only if the container's server was observed without it, and no step so far creates it.
+    private func mayExist(_ address: ContainerAddress) -> Bool {
+        situation.node(address.node) == nil || situation.observed.container(address) != nil
+            || steps.contains {
+                if case .container(.create, address, _) = $0.action { true } else { false }
+            }
     }
 
     /// S9: the container that the action is about is still as the plan saw it.

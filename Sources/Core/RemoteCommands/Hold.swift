@@ -27,6 +27,9 @@ package struct Hold: Hashable, Sendable {
         failures + 1 == attempts ? lastResort ?? command : command
     }
 
+    /// The summary by which a saved plan shows that clients wait instead of getting errors.
+    static let ofClients = "clients wait at the pooler"
+
     /// How often the command is told that we are there.
     package static let beat = Duration.seconds(2)
     /// After how long without a word it lets go.

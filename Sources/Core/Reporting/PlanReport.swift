@@ -99,7 +99,8 @@ package struct PlanReport: Sendable {
     }
     /// How long writes pause; `nil`: they do not.
     var pause: String? {
-        let isHeld = json.items("steps").contains { $0["holds"] != nil }
+        let isHeld = json.items("steps").flatMap { $0.items("holds") }
+            .contains { $0.text("text") == Hold.ofClients }
         let held =
             isHeld ? " Clients of the pooler wait, and their transactions are not interrupted." : ""
         if outline.hazards.contains(.majorUpgrade) {

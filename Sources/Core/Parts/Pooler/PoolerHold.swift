@@ -85,7 +85,7 @@ struct PoolerPause {
 
     private func hold(on node: NodeName, by take: String, within limit: Duration) -> Hold {
         var hold = Hold(
-            "clients wait at the pooler", on: node, take: inside(take),
+            Hold.ofClients, on: node, take: inside(take),
             release: inside(settle + resume),
             limit: limit + .seconds(spansRegions ? 6 : 0))
         hold.end = Hold.End(
