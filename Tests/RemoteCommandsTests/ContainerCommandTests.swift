@@ -506,6 +506,23 @@ struct ContainerCommandTests {
     }
 
     @Test(
+        "a program that exits during its reload is reported with the fatal error from its log",
+        arguments: Shell.all)
+    func exitsDuringReload(shell: Shell) throws {
+        let scratch = try Scratch()
+        try scratch.program(
+            "docker",
+            """
+            case $* in
+              *HUP*) exit 137 ;;
+              logs*) printf 'LOG starting\\nFATAL TLS setup failed\\nLOG closing\\n' >&2 ;;
+            esac
+            """)
+        let answer = try shell.run(try reload(in: scratch).script, path: scratch.path)
+        #expect(answer == Shell.Answer(status: 137, output: "", errors: "FATAL TLS setup failed\n"))
+    }
+
+    @Test(
         "a configuration that HAProxy refuses changes nothing and says why",
         arguments: Shell.all)
     func refuses(shell: Shell) throws {

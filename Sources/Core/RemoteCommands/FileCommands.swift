@@ -85,9 +85,15 @@ extension Command {
             let words =
                 reader.load.isEmpty && reader.service != nil
                 ? ["sh", "-c", "kill -HUP 1"] : reader.load
-            if !words.isEmpty, let line = try run(reader, words), !loads.contains(line) {
-                loads.append(line)
+            guard !words.isEmpty, var line = try run(reader, words) else { continue }
+            line += " > /dev/null"
+            // If the program has just exited, Docker reports only an exit status. The cause is in the log.
+            if let id = reader.service.flatMap({ containers[$0] }) {
+                line +=
+                    " || { status=$?; docker logs --tail 5 \(try ShellWord.quote(id)) 2>&1"
+                    + " | grep -E 'FATAL|ALERT' | tail -n 1 >&2; exit $status; }"
             }
+            if !loads.contains(line) { loads.append(line) }
         }
         let script = try replacing(
             files, in: project,
@@ -114,7 +120,7 @@ extension Command {
                 (umask 022; mkdir -p state; printf '\(LoadMark.format)\\n' "$(date +%s)" > \(mark))
 
                 """,
-            after: loads.map { "\($0) > /dev/null\n" }.joined() + "rm -f \(mark)\n")
+            after: loads.map { "\($0)\n" }.joined() + "rm -f \(mark)\n")
         return Command("reload \(part)", script)
     }
 
