@@ -4,7 +4,7 @@ extension ProblemCode {
         codes: [
             .parameterDecreaseMixed, .configurationNeedsLeader, .slotsNeedWalLevel,
             .slotsKeyConflict, .hbaBlocksReplication, .hbaBlocksHaproxy, .supabaseNoMailServer,
-            .supabaseNoPublicUrl, .supabaseStudioPassword,
+            .supabaseNoPublicUrl, .supabasePlainGateway, .supabaseStudioPassword,
         ])
 
     static let parameterDecreaseMixed = Self(
@@ -98,6 +98,17 @@ extension ProblemCode {
         remedy: """
             Set `supabase.publicURL` to the URL at which browsers reach the gateway, such as \
             `https://api.example.com` (docs/supabase.md).
+            """)
+
+    static let supabasePlainGateway = Self(
+        "supabase-plain-gateway", "Supabase's gateway is reached without TLS",
+        cause: """
+            `supabase.publicURL` begins with `http://`, and names a public address or a domain. Anyone on the network \
+            path can read the users' passwords, their tokens and the API keys.
+            """,
+        remedy: """
+            Put a reverse proxy with a publicly trusted certificate in front of the gateway, and set \
+            `supabase.publicURL` to its `https://` URL (docs/supabase.md).
             """)
 
     static let supabaseStudioPassword = Self(

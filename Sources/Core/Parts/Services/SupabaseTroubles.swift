@@ -24,6 +24,16 @@ extension AdviceStage {
                 "Supabase Storage does not know its public URL, so large uploads fail behind an HTTPS"
                     + " proxy: set publicURL: https://… under supabase")
         }
+        let urls = desired.services.flatMap { service in
+            ["API_EXTERNAL_URL", "STORAGE_PUBLIC_URL", "SUPABASE_PUBLIC_URL"]
+                .compactMap { service.environment[$0]?.segments.first }
+        }
+        if desired.service(.gateway) != nil, urls.contains(where: \.isPublicPlainURL) {
+            draft.advise(
+                code: .supabasePlainGateway,
+                "Supabase's public URL uses http, so passwords and tokens cross the network unencrypted:"
+                    + " put an HTTPS proxy in front of the gateway, and set publicURL: https://…")
+        }
         if let studio = desired.service(.studio), studio.defaults.contains("POSTGRES_PASSWORD"),
             let user = studio.environment["POSTGRES_USER_READ_WRITE"], user != "supabase_admin"
         {
@@ -32,5 +42,16 @@ extension AdviceStage {
                 "Supabase Studio uses the password of supabase_admin to log in as a different role:"
                     + " remove POSTGRES_USER_READ_WRITE, or also set POSTGRES_PASSWORD")
         }
+    }
+}
+
+extension Template.Segment {
+    /// Whether this is an `http` URL of a domain name or a public address.
+    fileprivate var isPublicPlainURL: Bool {
+        guard case .literal(let url) = self, url.hasPrefix("http://"),
+            let host = Endpoint(written: url, orPort: 80)?.host
+        else { return false }
+        return NetworkAddress(host) == .everyones
+            || NetworkAddress(host) == .name && host.holds(".")
     }
 }
