@@ -39,6 +39,19 @@ run: matriarch validate cluster.yaml
 has: [tls.clients is allow, this pg_hba rule allows connections without TLS]
 exit: 1
 ---
+right: Studio has neither TLS nor a login, so it cannot publish a port.
+world:
+  secrets: false
+  servers:
+    db-1: { address: 203.0.113.11 }
+    db-2: { address: 203.0.113.12 }
+    db-3: { address: 203.0.113.13 }
+run: >-
+  sh -c 'matriarch init root@203.0.113.11 root@203.0.113.12 root@203.0.113.13 --name shop --supabase -o new.yaml &&
+  sed -i "s/^  studio:$/&\n    port: 3000/" new.yaml && matriarch validate new.yaml'
+has: [supabase.studio publishes a port that has neither TLS nor a login]
+exit: 1
+---
 right: A running cluster without TLS does not move to public addresses in the apply that enables TLS.
 before.yaml: {}
 cluster.yaml:

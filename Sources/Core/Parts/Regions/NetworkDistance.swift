@@ -109,7 +109,7 @@ extension Look {
     var distanceCheck: Promise? {
         guard let trips = observed.roundTrips else { return nil }
         let distance = NetworkDistance(
-            topology: topology, configuration: observed.configuration?.value, trips: trips)
+            topology: topology, configuration: presentConfiguration, trips: trips)
         let tight = distance.tightTimings
         // A server that runs nothing yet may filter the port that is timed.
         let used = Set(topology.members.map(\.node) + topology.desired.etcd.members.map(\.node))

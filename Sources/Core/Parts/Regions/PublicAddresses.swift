@@ -45,6 +45,14 @@ extension Checks {
                 realtime.keyMark, "supabase.realtime cannot connect with TLS, but \(cause)",
                 hint: "remove it, or connect the servers with a VPN such as WireGuard")
         }
+        for kind in SupabaseKind.allCases where kind.isWithoutPassword {
+            let port = root["supabase"][kind.rawValue]["port"]
+            guard port.isPresent else { continue }
+            error(
+                port.keyMark,
+                "supabase.\(kind) publishes a port that has neither TLS nor a login, but \(cause)",
+                hint: "remove the port, and run studio, meta and the gateway on the same server")
+        }
         let settings = root["postgres"]["spiloConfiguration"]["postgresql"]
         let variables = root["postgres"]["members"].entries.flatMap {
             $0.view["environment"].entries

@@ -53,6 +53,11 @@ struct ZoneLoss {
         return found
     }
 
+    /// The manifest does not say where an external etcd runs.
+    var proviso: String {
+        desired.etcd.members.isEmpty ? ", provided that the external etcd keeps its quorum" : ""
+    }
+
     private func mayLead(_ member: MemberName) -> Bool {
         !Rules.mayNotLead(topology.tags(of: member))
     }
@@ -97,7 +102,7 @@ extension Draft {
             advise(
                 code: .zoneLossSurvived,
                 "the cluster survives the loss of any one of these zones: "
-                    + others.joined(separator: ", "))
+                    + others.joined(separator: ", ") + loss.proviso)
         }
         if let zone = situation.rollout.preferredZone, situation.topology.preferredLeaders.isEmpty {
             advise(
@@ -108,11 +113,16 @@ extension Draft {
 }
 
 extension Look {
+    /// Patroni's dynamic configuration, or the declared one if it could not be read.
+    var presentConfiguration: JSONValue {
+        observed.configuration?.value ?? topology.desired.postgres.configuration
+    }
+
     /// One check of `verify` for each zone.
     var zoneChecks: [Promise] {
         let desired = topology.desired
         guard desired.zones.count > 1 else { return [] }
-        let declared = ZoneLoss(topology: topology, configuration: observed.configuration?.value)
+        let declared = ZoneLoss(topology: topology, configuration: presentConfiguration)
         var present = declared
         present.unavailableMembers = Set(
             topology.members.map(\.name).filter { !health.isSound($0) })
@@ -129,7 +139,8 @@ extension Look {
                 code: .checkZoneLoss, "the cluster survives the loss of zone \(zone)",
                 found.isEmpty ? .holds : isByDesign || unseen.isEmpty ? .broken : .unknown,
                 found.isEmpty
-                    ? "the other zones can elect a leader" : found.joined(separator: "; "),
+                    ? "the other zones can elect a leader" + present.proviso
+                    : found.joined(separator: "; "),
                 remedy: isByDesign
                     ? "spread etcd, the members and HAProxy over three zones"
                     : "see matriarch status")
