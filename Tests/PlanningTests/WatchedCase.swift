@@ -36,7 +36,7 @@ struct WatchedCase {
             handicap: handicap)
         return Hearing(
             look: try look(), order: order, notes: notes, applies: applies, now: Self.now,
-            isOpen: isOpen
+            isOpen: isOpen, local: { $0 }
         ) { try? look($0, $1) }.ruling
     }
 

@@ -161,8 +161,10 @@ extension Policy {
     }()
 
     /// What it says of each step of a plan, for whoever reviews that.
-    /// - Parameter manifest: its digest, as `Author` has it.
-    package func text(on look: Look, manifest: String) -> String {
+    /// - Parameters:
+    ///   - manifest: its digest, as `Author` has it.
+    ///   - local: the present moment on a clock in the policy's time zone; `nil`: the zone is unknown.
+    package func text(on look: Look, manifest: String, at local: Int64? = nil) -> String {
         let (plan, terms) = (look.plan, terms(of: look.topology.desired))
         guard !plan.steps.isEmpty else { return "" }
         guard terms.answers != nil else {
@@ -179,6 +181,7 @@ extension Policy {
         if let restriction = terms.restriction { lines.append(restriction) }
         if groups.keys.contains(where: { $0.holds("window") }), !terms.windows.words.isEmpty {
             lines.append("Maintenance windows (\(timeZone)): \(terms.windows.words)")
+            if let local { lines.append(terms.windows.nextOpeningText(from: local)) }
         }
         if groups.keys.contains(where: { $0.holds("approval") }) {
             lines.append(

@@ -35,6 +35,8 @@ struct Hearing {
     let now: Int64
     /// It is, and stays so for a while.
     let isOpen: Bool
+    /// A moment on a clock in the policy's time zone.
+    let local: (Int64) -> Int64
     /// Another plan for what was seen.
     let replanned: (Goal, PlanOptions) -> Look?
 
@@ -103,7 +105,7 @@ struct Hearing {
                 state: .window,
                 sentence:
                     "\(subject) \(approver)waiting for a maintenance window"
-                    + " (\(order.policy.timeZone)): \(terms.windows.words).\(restriction)"
+                    + " (\(order.policy.timeZone)): \(terms.windows.words).\(expiry(of: grant))\(restriction)"
             )
         } else {
             return Ruling(
@@ -150,6 +152,14 @@ struct Hearing {
         guard !own.isEmpty else { return [] }
         let seal = look.seal(manifest: order.manifest)
         return own.filter { $0.plan == seal }
+    }
+
+    /// A warning if the approval will have expired when the next window opens.
+    private func expiry(of grant: Grant?) -> String {
+        guard let grant, case let end = local(grant.time + Approval.life),
+            terms.windows.nextOpening(from: local(now)) ?? .max > end
+        else { return "" }
+        return " The approval expires on \(Windows.text(of: end)), before the next window opens."
     }
 
     private func isWithdrawn(_ approval: Approval) -> Bool {

@@ -31,7 +31,7 @@ extension WatchedWorld {
     /// Nothing begins in the last minutes of a window.
     func staysOpen(_ windows: Windows) -> Bool {
         let now = now
-        return (0...5).allSatisfy { windows.isOpen(at: local(now + $0 * 60)) }
+        return Windows.margin.allSatisfy { windows.isOpen(at: local(now + $0)) }
     }
 }
 

@@ -190,7 +190,8 @@ package final class Watcher: Sendable {
             .sorted { $0.record.began > $1.record.began }
         let hearing = Hearing(
             look: look, order: order, notes: notes, applies: applies, now: world.now,
-            isOpen: world.staysOpen(order.policy.terms(of: session.desired).windows)
+            isOpen: world.staysOpen(order.policy.terms(of: session.desired).windows),
+            local: world.local
         ) { try? session.aiming(at: $0, options: $1).plan(for: look) }
         let ruling = hearing.ruling
         note(in: world) { notes in

@@ -10,6 +10,36 @@ struct Windows: Sendable {
             && !deny.contains { $0.has(local) }
     }
 
+    /// No apply starts in the last five minutes of a window.
+    static let margin = Array(stride(from: Int64(0), through: 300, by: 60))
+
+    /// The first moment from `local` on at which an apply can start; `nil`: none within 400 days.
+    func nextOpening(from local: Int64) -> Int64? {
+        let edges = Set(allow.map(\.minutes.lowerBound) + deny.map { $0.minutes.upperBound % 1440 })
+            .sorted()
+        func isUsable(_ moment: Int64) -> Bool {
+            Self.margin.allSatisfy { isOpen(at: moment + $0) }
+        }
+        if isUsable(local) { return local }
+        for day in local / 86_400...local / 86_400 + 400 {
+            let moments = edges.map { day * 86_400 + $0 * 60 }
+            if let found = moments.first(where: { $0 > local && isUsable($0) }) { return found }
+        }
+        return nil
+    }
+
+    /// A sentence that says when the next apply can start, in the policy's time zone.
+    func nextOpeningText(from local: Int64) -> String {
+        guard let next = nextOpening(from: local) else { return "No window opens within a year." }
+        return next == local
+            ? "The window is open now." : "The next window opens on \(Self.text(of: next))."
+    }
+
+    /// `2027-01-05 at 02:00`
+    static func text(of local: Int64) -> String {
+        Moments.text(of: local).prefix(16).split(separator: "T").joined(separator: " at ")
+    }
+
     var words: String {
         let lists = [("", allow), ("not ", deny)].filter { !$1.isEmpty }
         return lists.map { $0 + $1.map(\.text).joined(separator: " or ") }.joined(separator: "; ")
@@ -23,7 +53,7 @@ struct Windows: Sendable {
         /// Since 1970.
         private var days: ClosedRange<Int64>?
         /// After the beginning of such a day. Over midnight it ends on the next one.
-        private var minutes: Range<Int64> = 0..<1440
+        fileprivate var minutes: Range<Int64> = 0..<1440
 
         func has(_ local: Int64) -> Bool {
             [0, 1].contains { (back: Int64) in

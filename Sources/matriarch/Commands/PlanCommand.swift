@@ -150,6 +150,9 @@ struct PlanCommand: AsyncParsableCommand {
 
     func run() async throws {
         let policy = try policy.map(Policy.init(at:))
+        let zone = policy.flatMap { $0.problemWithTimeZone == nil ? $0.timeZone : nil }
+        zone.map(WallClock.use)
+        let now = zone == nil ? nil : WallClock.now
         let results = try await plans()
         let planned = results.compactMap { try? $0.result.get() }
         let unplanned = results.compactMap(\.unplanned)
@@ -174,7 +177,8 @@ struct PlanCommand: AsyncParsableCommand {
                 ShownOnce.inThisCommand.rememberCauses(of: one.look.plan, shownOn: .output)
             }
         }
-        for text in planned.compactMap({ policy?.text(on: $0.look, manifest: $0.manifest) })
+        for text in planned.compactMap({ policy?.text(on: $0.look, manifest: $0.manifest, at: now) }
+        )
         where !text.isEmpty {
             let isForPeople = [.text, .markdown].contains(format) && output != "-"
             Console.write(

@@ -34,7 +34,8 @@ struct WatchSource: Sendable {
         if let path = command.policy {
             policy = try Policy(at: path)
             if let problem = policy.problemWithTimeZone { throw Failure("\(path): \(problem)") }
-            Self.use(policy.timeZone)
+            WallClock.use(policy.timeZone)
+            Console.complain(policy.ineffectiveSettings(at: WallClock.now).map { "warning: \($0)" })
             if policy.committers != nil, command.git == nil {
                 throw Failure(
                     "\(path): `committers` requires --git, because a plain directory has"
@@ -50,12 +51,6 @@ struct WatchSource: Sendable {
         }
         await read()
         if command.git == nil, clusters.isEmpty { throw Failure(problems) }
-    }
-
-    /// Before anything else runs: the C library has one zone for the process.
-    private static func use(_ zone: String) {
-        unsafe setenv("TZ", zone, 1)
-        tzset()
     }
 
     mutating func read() async {
@@ -192,6 +187,7 @@ extension Policy {
     /// - Parameter manifests: only a folder is known to hold all of a controller's clusters.
     func warnings(manifests: String, followsLinks: Bool) -> [String] {
         var warnings = [problemWithTimeZone.map { "a controller would not start, because \($0)" }]
+        warnings += ineffectiveSettings(at: WallClock.now)
         if LocalFile.isFolder(manifests) || LocalFile.isFile(manifests),
             let files = try? ManifestFiles([manifests], followsLinks: followsLinks),
             let problem = unmatchedEntries(among: Set(files.entries.map(\.desired.name)))

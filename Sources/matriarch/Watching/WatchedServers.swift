@@ -72,11 +72,7 @@ struct WatchedServers: WatchedWorld {
 
     var now: Int64 { Moment.seconds }
 
-    func local(_ moment: Int64) -> Int64 {
-        var (seconds, parts) = unsafe (time_t(moment), tm())
-        unsafe localtime_r(&seconds, &parts)
-        return unsafe moment + Int64(parts.tm_gmtoff)
-    }
+    func local(_ moment: Int64) -> Int64 { WallClock.local(moment) }
 
     var session: PlanningSession {
         servers.reading.planning(

@@ -69,6 +69,10 @@ final class Controller: NodeShell, WebClient, NodeHolder {
         if query.script.text.hasSuffix("flock 8\n") {
             return try await awaitEnd(on: node, limit: query.script.limit)
         }
+        // Every server is observed as if its certificates had not arrived ahead of its probe.
+        if query.script.text.hasSuffix("exec cat \(CertificateFile.client.path)\n") {
+            return CommandResult(status: .exited(1))
+        }
         // The longest by far, and the most frequent: searched once.
         let isLook = query.script.text.hasPrefix("project=")
         if !isLook, query.script.text.holds(PoolerPause.state),
