@@ -114,14 +114,14 @@ let package = Package(
         tests(of: "Rendering", ["Core", "TestCluster"], resources: [.copy("Golden")]),
         tests(of: "Planning", ["Core", "LibCrypto", "TestCluster"], excluding: ["Golden"]),
         tests(of: "RemoteCommands", ["Core"]),
-        tests(of: "Observation", ["Core"], resources: [.copy("Fixtures")]),
+        tests(of: "Observation", ["Core", "LibYAML"], resources: [.copy("Fixtures")]),
         tests(of: "Execution", ["Core", "TestCluster"]),
         tests(of: "Reporting", ["Core", "LibCrypto", "TestCluster"]),
 
         // The world: SSH and HTTP.
         library(
             "Adapters",
-            ["Core", "LibSSH2", "LibCurl", "LibCrypto", "CShims"]),
+            ["Core", "LibSSH2", "LibCurl", "LibCrypto", "LibYAML", "CShims"]),
         tests(of: "SSHConfiguration", ["Core", "LibCrypto"]),
         tests(
             of: "Adapters",

@@ -38,6 +38,7 @@ OURS CURLcode curl_global_init(long flags) {
 OURS CURL *curl_easy_init(void) { return REAL(curl_easy_init)(); }
 OURS void curl_easy_cleanup(CURL *easy) { REAL(curl_easy_cleanup)(easy); }
 OURS const char *curl_easy_strerror(CURLcode code) { return REAL(curl_easy_strerror)(code); }
+OURS curl_version_info_data *curl_version_info(CURLversion age) { return REAL(curl_version_info)(age); }
 OURS time_t curl_getdate(const char *text, const time_t *unused) {
     return REAL(curl_getdate)(text, unused);
 }

@@ -3,6 +3,12 @@ import Synchronization
 
 /// Digests and random bytes of the system's libcrypto. Everything but `randomBytes` is pure.
 package enum Digest {
+    /// The name and version of the library that is loaded, such as `OpenSSL 3.0.17`.
+    package static var libraryVersion: String {
+        unsafe String(cString: OpenSSL_version(OPENSSL_VERSION)).split(separator: " ").prefix(2)
+            .joined(separator: " ")
+    }
+
     /// SHA-256: 32 bytes.
     package static func sha256(_ message: some Sequence<UInt8>) -> [UInt8] {
         let message = Array(message)

@@ -12,6 +12,9 @@ package final class HTTPClient: Sendable {
         try loop.start()
     }
 
+    /// The version of libcurl, such as `7.88.1`; `nil` if it cannot be loaded.
+    package static var libraryVersion: String? { TransferLoop.libraryVersion }
+
     deinit { loop.stop() }
 
     /// Answers with any status; cancelling the task ends the transfer at once.

@@ -21,6 +21,12 @@ import Synchronization
 
     private static let isReady = curl_global_init(Int(CURL_GLOBAL_ALL)) == CURLE_OK
 
+    static var libraryVersion: String? {
+        guard isReady, let text = unsafe curl_version_info(CURLVERSION_FIRST)?.pointee.version
+        else { return nil }
+        return unsafe String(cString: text)
+    }
+
     init() throws(HTTPFailure) {
         guard Self.isReady, let multi = unsafe curl_multi_init() else {
             let trouble = unsafe matriarch_curl_trouble().map { unsafe String(cString: $0) }

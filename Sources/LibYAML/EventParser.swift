@@ -155,3 +155,8 @@ extension [UInt8] {
         lines(through: mark.line).last?.prefix { $0 == 0x20 || $0 == 0x09 }.contains(0x09) ?? false
     }
 }
+
+extension YAMLStream {
+    /// The version of libyaml that is loaded, such as `0.2.5`.
+    package static var libraryVersion: String { unsafe String(cString: yaml_get_version_string()) }
+}

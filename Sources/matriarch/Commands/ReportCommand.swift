@@ -1,3 +1,4 @@
+import Adapters
 import ArgumentParser
 import Core
 
@@ -70,7 +71,8 @@ struct ReportCommand: AsyncParsableCommand {
             origin: PlanOrigin(now: entry))
         var report = ReportFiles(look.observed.redactor(), withStatements: withStatements)
         report.add(
-            "matriarch.txt", "version and time", "matriarch \(Version.text), \(Moment.now)\n")
+            "matriarch.txt", "version and time",
+            "matriarch \(Version.text), \(Moment.now)\n\(Libraries.text)")
         report.add("status.txt", "the output of `status`", status.text(.plain))
         report.add("verify.txt", "the output of `verify`", PromiseReport.text(promises, .plain))
         report.add("plan.txt", "the output of `plan`", PlanText.render(plan, style: .plain))

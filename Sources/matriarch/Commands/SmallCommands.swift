@@ -1,3 +1,4 @@
+import Adapters
 import ArgumentParser
 import Core
 
@@ -41,9 +42,13 @@ struct VersionCommand: ParsableCommand {
             Examples:
 
               matriarch version
+              matriarch version --libraries
             """)
 
-    func run() { Console.write("matriarch \(Version.text)\n") }
+    @Flag(help: "Also print the versions of libcurl, libssh2, libyaml and OpenSSL.")
+    var libraries = false
+
+    func run() { Console.write("matriarch \(Version.text)\n" + (libraries ? Libraries.text : "")) }
 }
 
 struct SchemaCommand: ParsableCommand {
