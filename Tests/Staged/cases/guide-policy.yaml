@@ -14,6 +14,7 @@ before.yaml: { <<: *shop, postgres: { <<: *postgres, image: "ghcr.io/zalando/spi
 policy.yaml:
   apiVersion: matriarch/v1
   kind: Policy
+  approvers: approvers
   timeZone: Europe/Berlin
   windows: { allow: "Mon-Fri 02:00-04:00", deny: 2026-12-24..2027-01-02 }
   apply: { repair: now, harmless: now, replicaRestart: window, writePause: [approval, window] }
