@@ -64,6 +64,7 @@ check: lint unit ## The quick loop while you write: formatting, and the tests in
 drills: check fuzz-short ## What takes longer: all lab tests, faults, fuzzing, mutants, packages (hours)
 	MATRIARCH_FAULTS=all $(MAKE) lab-test
 	MATRIARCH_LAB_AGE=newest $(LAB_TESTS) 'LabTests.(MainJob|ThreeServer|MajorVersion|Upgrade)Tests'
+	scripts/with-lab Tests/Lab/published-images
 	$(MAKE) test-optimised
 	$(MAKE) mutate
 	$(MAKE) package-test

@@ -78,6 +78,8 @@ build() {
     mkdir -p "$CACHE"
     # Everything else follows a base that is new.
     [ -z "$fresh" ] || "$DOCKER" rmi -f "$PREFIX/lists:trixie" "$PREFIX/lists:$SUITE" >/dev/null 2>&1 || true
+    # Until the build has finished, the registry may hold images from both sources.
+    [ "$(cat "$CACHE/image-source" 2>/dev/null)" = "$IMAGE_SOURCE" ] || echo mixed >"$CACHE/image-source"
     build_base trixie
     [ "$SUITE" = trixie ] || build_base "$SUITE"
     build_services &
@@ -93,7 +95,8 @@ build() {
     wait "$spilo" || failed="$failed spilo"
     wait "$server" || failed="$failed server"
     [ -z "$failed" ] || die "not built:$failed (package lists grow old: lab build --fresh)"
-    publish "$(published_spilo)"
+    if [ -n "$IMAGE_SOURCE" ]; then publish_pulled; else publish "$(published_spilo)"; fi
+    echo "$IMAGE_SOURCE" >"$CACHE/image-source"
     "$DOCKER" image prune -f --filter "label=$PREFIX.key" >/dev/null
     say "images are ready"
 }
@@ -181,7 +184,8 @@ build_services() {
         image "$name" supabase services:trixie --target "$service" --build-arg "SERVICE=$service" \
             --build-arg "VERSION=${name#*:}" --build-arg "TOOLS=$(tools_of "$service")" || return 1
     done
-    network_up && registry_up && publish "$(published_services; published_for_init)"
+    network_up && registry_up || return 1
+    [ -n "$IMAGE_SOURCE" ] || publish "$(published_services; published_for_init)"
 }
 
 services_image() { image "services:$1" services "base:$1" --build-arg "SUITE=$1"; }

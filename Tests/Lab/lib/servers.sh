@@ -94,6 +94,7 @@ up() {
 
 images_are_there() {
     local spilo=spilo:4.0-p3
+    [ "$(cat "$CACHE/image-source" 2>/dev/null)" = "$IMAGE_SOURCE" ] || return 1
     [ "$AGE" = today ] || spilo=spilo-18:4.1-p2
     "$DOCKER" image inspect "$SERVER_IMAGE" "$PREFIX/registry:latest" "$PREFIX/store:latest" \
         "$PREFIX/$spilo" >/dev/null 2>&1
@@ -138,8 +139,10 @@ server_up() {
 # is_current SERVER — it is there, and made from the image as it is now
 is_current() {
     local made now
-    made=$("$DOCKER" container inspect -f '{{.Image}}' "$(container_of "$1")" 2>/dev/null) || return 1
-    now=$("$DOCKER" image inspect -f '{{.Id}}' "$(image_of "$1")") && [ "$made" = "$now" ]
+    made=$("$DOCKER" container inspect -f "{{.Image}}{{index .Config.Labels \"$PREFIX.images\"}}" \
+        "$(container_of "$1")" 2>/dev/null) || return 1
+    # A server keeps the images that it has pulled, so it is recreated when their source changes.
+    now=$("$DOCKER" image inspect -f '{{.Id}}' "$(image_of "$1")") && [ "$made" = "$now$IMAGE_SOURCE" ]
 }
 
 has_started() {
@@ -157,7 +160,8 @@ server_create() {
     done
     # shellcheck disable=SC2086 # lists of words
     "$DOCKER" run -d --name "$(container_of "$server")" --hostname "$server" \
-        --label "$PREFIX=server" $init --cgroupns private $ISOLATION $mounts \
+        --label "$PREFIX=server" --label "$PREFIX.images=$IMAGE_SOURCE" \
+        $init --cgroupns private $ISOLATION $mounts \
         --network "$(network_of "$server")" --ip "$(address_of "$server")" "${hosts[@]}" \
         --env "LAB_POOL=$(pool_of "$server")" --env "LAB_REGISTRY=$registry" \
         "$(image_of "$server")" >/dev/null
