@@ -5,6 +5,8 @@ enum Limits {
     static let timeoutsOfLogin = 3
     /// For a tunnel to a port, once the login is done. A request has a limit of its own.
     static let tunnel = Duration.seconds(10)
+    /// The most that a distant server adds to the limit of a request that only reads.
+    static let distance = Duration.seconds(6)
     /// For the agent to list its keys, and to sign: a person may have to confirm that.
     static let agentKeys = Duration.seconds(5)
     static let signature = Duration.seconds(60)

@@ -76,6 +76,10 @@ package actor SSHNodes: NodeShell {
         }
     }
 
+    package func loginTime(of name: NodeName) -> Duration {
+        nodes[name].flatMap { try? user.route(to: $0) }.flatMap { logins[$0] } ?? .zero
+    }
+
     /// Closes everything. What still runs ends with `.unknownOutcome`.
     package func shutdown() async {
         isShutDown = true

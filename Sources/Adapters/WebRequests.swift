@@ -61,6 +61,10 @@ package final class WebRequests: WebClient {
         } catch {
             throw .unreachable(error.text)
         }
+        if request.isRepeatable {
+            // A server's requests queue for their SSH channels, and each channel takes a round trip to open.
+            request.limit += min(await tunnels.loginTime(of: address.node) * 2, Limits.distance)
+        }
         do throws(HTTPFailure) {
             let answer = try await client.perform(request)
             return WebAnswer(status: answer.status, body: answer.body, date: answer.date)

@@ -7,6 +7,9 @@ package protocol WebTunnels: Sendable {
     ///
     /// - Throws: when the node cannot be reached.
     func tunnel(to host: String, port: UInt16, on node: NodeName) async throws(NoAnswer) -> String
+
+    /// How long the last SSH login to `node` took, which is about eight round trips; zero before the first one.
+    func loginTime(of node: NodeName) async -> Duration
 }
 
 extension SSHNodes: WebTunnels {}

@@ -9,10 +9,13 @@ import Testing
 /// Tunnels that lead to a socket of this machine, and count how often they were asked for.
 private final class LocalTunnels: WebTunnels {
     private let path: String?
+    private let login: Duration
     let asked = Mutex<[String]>([])
 
     /// - Parameter path: `nil` for a node that SSH does not reach.
-    init(path: String?) { self.path = path }
+    init(path: String?, login: Duration = .zero) { (self.path, self.login) = (path, login) }
+
+    func loginTime(of _: NodeName) -> Duration { login }
 
     func tunnel(
         to host: String, port: UInt16, on node: NodeName
@@ -68,6 +71,19 @@ struct WebRequestsTests {
                     == .unreachable("one: connection refused by sshd"))
         }
         #expect(try await seen().isEmpty)
+    }
+
+    @Test("a request that only reads gets more time if its server is far away")
+    func distance() async throws {
+        let (place, limit) = (address("/hang"), Duration.milliseconds(10))
+        let tunnels = LocalTunnels(path: server.socket, login: .milliseconds(100))
+        let far = try WebRequests(tunnels: tunnels)
+        let reading = await #expect(throws: NoAnswer.self) {
+            try await far.get(place, limit: limit)
+        }
+        #expect(reading?.text.contains("within 210 ms") == true)
+        let change = await failure(place, method: .post, web: far, limit: limit)
+        #expect(change?.text.contains("within 10 ms") == true)
     }
 
     @Test("the tunnel leads to the port as the node reaches it; every status is an answer")

@@ -211,7 +211,8 @@ struct WebQuestions {
                 await observer.ask($0)
             }
         }
-        for found in asked.values { answers.merge(found) { $1 } }
+        // These requests competed with the probe, so one that failed is asked again after it.
+        for found in asked.values { answers.merge(found.filter { $1.value != nil }) { $1 } }
     }
 
     /// What is worth asking before the nodes have answered: Patroni may be at the first port of every node.
