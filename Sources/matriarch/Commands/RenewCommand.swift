@@ -51,13 +51,18 @@ struct RenewCommand: AsyncParsableCommand {
             return Console.write("Nothing to do: \(desired.name) does not use TLS.\n")
         }
         let secrets = try await entry.secrets(desired.secretsOfAuthority)
-        try await operation.renew(in: entry, with: secrets, on: desired.nodes.map(\.name))
-        let look = try await ReadingSession.using(desired) {
-            try await $0.planning(
-                desired, secrets, for: .certificatesRenewed(), options: PlanOptions()
-            )
-            .look(withCosts: false)
+        func renewAndCheck() async throws -> Look {
+            try await operation.renew(in: entry, with: secrets, on: desired.nodes.map(\.name))
+            return try await ReadingSession.using(desired) {
+                try await $0.planning(
+                    desired, secrets, for: .certificatesRenewed(), options: PlanOptions()
+                )
+                .look(withCosts: false)
+            }
         }
+        var look = try await renewAndCheck()
+        // A certificate may have become due since the renewal looked at it, which is no failure.
+        if !operation.isDryRun, !look.plan.steps.isEmpty { look = try await renewAndCheck() }
         let problems = look.renewalProblems(countingDue: !operation.isDryRun)
         guard problems.isEmpty else {
             throw Failure(problems.map { operation.manifest.typed("\(desired.name): \($0)") })
