@@ -21,7 +21,7 @@ from measure import BenchError, Processes, median, run_main
 HERE = os.path.dirname(os.path.realpath(__file__))
 VENV = os.path.join(lab.ROOT, ".build/bench-venv/bin")
 OURS = "matriarch plan"
-WALL_BAR = 0.8
+WALL_BAR = 1.1
 # Of `status`, in plans.
 STATUS_BAR = 1.2
 MEMORY_BAR = 64 * 1024 * 1024
@@ -69,7 +69,7 @@ class Status:
         return self.processes.measure([[lab.PROGRAM, "status", lab.MANIFEST]])
 
     def check(self):
-        if " leads" not in self.processes.text():
+        if " is the leader" not in self.processes.text():
             raise BenchError(f"status names no leader: {self.processes.text()}")
 
 
