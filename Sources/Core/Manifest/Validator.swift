@@ -23,6 +23,11 @@ struct Validator {
         }
         switch (shape, node.content) {
         case (.choice(let shapes), _):
+            if let text = node.scalar?.string, let key = shape.object?.keys.first,
+                case .words(let words) = key.shape, words.contains(text)
+            {
+                return mismatch(node, shape, path, place, hint: "write { \(key.name): \(text) }")
+            }
             guard let fitting = shapes.first(where: { $0.fitsKind(of: node) }) else { return }
             check(node, fitting, path: path, place: place)
         case (.list(let inner, let least), .sequence(let items)):
