@@ -101,7 +101,8 @@ extension Draft {
         if !others.isEmpty, !steps.isEmpty {
             advise(
                 code: .zoneLossSurvived,
-                "the cluster survives the loss of any one of these zones: "
+                "the cluster survives the loss of "
+                    + (others.count == 1 ? "zone " : "any one of these zones: ")
                     + others.joined(separator: ", ") + loss.proviso)
         }
         if let zone = situation.rollout.preferredZone, situation.topology.preferredLeaders.isEmpty {
