@@ -35,7 +35,8 @@ class Server:
             shutil.chown(self.folder, **OWNER)
         self.programs = programs()
         self.run("initdb", "-D", self.folder + "/data", "-U", "postgres", "-A", "trust", "-N")
-        options = f"-c listen_addresses= -c unix_socket_directories={self.folder} -c fsync=off"
+        # Autovacuum would take transaction ids and locks, and change statistics, at moments that no test chooses.
+        options = f"-c listen_addresses= -c unix_socket_directories={self.folder} -c fsync=off -c autovacuum=off"
         self.run("pg_ctl", "-D", self.folder + "/data", "-l", self.folder + "/log", "-w", "-o",
                  options + " -c shared_preload_libraries=pg_stat_statements", "start")
 
