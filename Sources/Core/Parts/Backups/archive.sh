@@ -170,6 +170,11 @@ log_file_size() {
         say $(($(pg_controldata "$PGDATA" | sed -n 's/^Bytes per WAL segment: *//p') >> 20))
 }
 
+# The name of the WAL segment that contains a position, without its timeline.
+segment_of() { # LSN
+    printf %08X%08X "0x${1%/*}" $((0x${1#*/} / ($(log_file_size) << 20)))
+}
+
 # The server on this data says in a file how it is reached.
 connect() {
     { read -r _ && read -r _ && read -r _ && read -r PGPORT && read -r PGHOST; } \
@@ -308,8 +313,7 @@ silent() {
 # those files too, but Postgres takes them for sent. And Patroni clears all marks after a crash. Where the
 # store cannot be listed in time, these are all files from before the history.
 unsent() { # PATH
-    end=$(awk 'NF { end = $2 } END { print end }' "$1")
-    end=$(printf %08X%08X "0x${end%/*}" $((0x${end#*/} / ($(log_file_size) << 20))))
+    end=$(segment_of "$(awk 'NF { end = $2 } END { print end }' "$1")")
     { walg 120 st ls wal_005/; ls "${1%/*}"; } | awk -v end="$end" -v own="${1##*/}" '
         NF > 1 { known[$7] }
         NF > 1 || $1 == own { next }
@@ -325,7 +329,7 @@ fetch() { # NAME PATH
         # pg_rewind takes a refusal for its end, and stumbles over files that WAL-G fetches ahead.
         export WALG_DOWNLOAD_CONCURRENCY=1
         insist 600 download "$@" || exit 1
-    elif is_nowhere "$1" || [ "$(find "$notes-down" -mmin -1 2>/dev/null)" ]; then
+    elif is_abandoned "$1" || is_nowhere "$1" || [ "$(find "$notes-down" -mmin -1 2>/dev/null)" ]; then
         exit 1
     else
         # A standby has its leader to ask. It must start and take over also while the store is down, so it
@@ -338,6 +342,17 @@ fetch() { # NAME PATH
         esac
         exit 1
     fi
+}
+
+# A leader that is cut off from the other servers may keep archiving its timeline after the failover. Until the new
+# timeline's segment is archived, PostgreSQL asks for the old timeline's instead, and would replay past the branch
+# point. Patroni does not rewind a replica that diverges so late.
+is_abandoned() { # NAME
+    case $1 in *.*) return 1 ;; esac
+    for newest in "$PGDATA"/pg_wal/*.history; do :; done
+    [ -e "$newest" ] || return
+    branch=$(awk -v timeline=$((0x${1%????????????????})) '$1 == timeline { print $2 }' "$newest")
+    [ "$branch" ] && [ ! "${1#????????}" \< "$(segment_of "$branch")" ]
 }
 
 # A promotion waits for each answer, so this one comes without the store where that cannot have the file. It
