@@ -157,7 +157,7 @@ extension Pooler {
             console() {
               timeout 3 psql -X -q -w -A -P footer=off -h \(PoolerText.scratch) -p "$1" -U pgbouncer \
             -c 'SHOW VERSION' -c 'SHOW STATE' -c 'SHOW POOLS' pgbouncer && return
-              [ $? != 124 ] || echo "PgBouncer's console did not respond within 3 s" >&2
+              case $? in 124 | 143) echo "PgBouncer's console did not respond within 3 s" >&2 ;; esac
               return 1
             }
             said=$(console \(writePort)) || exit
