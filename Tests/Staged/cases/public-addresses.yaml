@@ -22,7 +22,18 @@ cluster.yaml:
   secrets: { authority: { env: AUTHORITY_SECRET } }
   tls: { ca: managed }
 run: matriarch validate cluster.yaml
-has: [etcd would be exposed to the internet, "declare firewall \\("]
+has: ["nodes.a.privateAddress is a public address, but the manifest has no firewall block; expected both tls and firewall"]
+exit: 1
+---
+right: Without TLS, public addresses stay refused.
+cluster.yaml:
+  nodes:
+    a: { privateAddress: 203.0.113.11 }
+    b: { privateAddress: 203.0.113.12 }
+    c: { privateAddress: 203.0.113.13 }
+  firewall: { clients: [198.51.100.7] }
+run: matriarch validate cluster.yaml
+has: ["nodes.a.privateAddress is a public address, but the manifest has no tls block; expected both tls and firewall"]
 exit: 1
 ---
 right: Nothing may connect without TLS, because HAProxy would forward it across the internet.

@@ -46,6 +46,13 @@ extension Checks {
                     view[key].mark,
                     "nodes.\(name).\(key) is a loopback address, which other nodes cannot reach",
                     expected: expected)
+            } else if kind == .everyones, missing.count == 1 {
+                error(
+                    view[key].mark,
+                    "nodes.\(name).\(key) is a public address, but the manifest has no \(missing[0]) block",
+                    expected:
+                        "both tls and firewall, which protect etcd and Patroni (docs/regions.md)",
+                    hint: "if the servers have a private network, declare a privateAddress instead")
             } else if kind == .everyones, !missing.isEmpty {
                 error(
                     view[key].mark,
