@@ -135,6 +135,29 @@ import Testing
     }
 
     @Test(
+        "userns-remap is found in Docker's configuration and on its command line",
+        arguments: [
+            (#"{"userns-remap": "default"}"#, "--log-driver=local", true),
+            ("{\r\n  \"userns-remap\" : \"app:app\",\r\n  \"debug\": true\r\n}", "", true),
+            (#"{"userns-remap": "", "data-root": "/srv"}"#, "", false),
+            ("{}", "--userns-remap=default", true),
+            ("{}", "--log-driver=local", false),
+        ])
+    func userNamespace(configuration: String, option: String, isRemapped: Bool) throws {
+        let place = try Place()
+        try place.docker(Self.answering)
+        let process = place.url.appending(path: "proc/11")
+        for folder in [process, place.project.appending(path: ".config/docker")] {
+            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        }
+        try place.write(configuration, ".config/docker/daemon.json", mode: 0o644)
+        let files = ["comm": "dockerd\n", "cmdline": "dockerd\0\(option)\0", "cgroup": "0::/\n"]
+        for (file, text) in files { try Data(text.utf8).write(to: process.appending(path: file)) }
+        let node = try NodeProbe.parse(try run(place, shell: "sh"), for: place.request)
+        #expect((node.remapsUsers == true) == isRemapped)
+    }
+
+    @Test(
         "files come whole with their modes, whatever they hold, and nothing else is read or run",
         arguments: shells)
     func files(shell: String) throws {
