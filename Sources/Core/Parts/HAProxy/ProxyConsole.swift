@@ -1,7 +1,7 @@
 /// Orders to a running HAProxy, from inside of its container. Unlike a reload they leave no old process, which
 /// would end its sessions a day later.
 struct ProxyConsole {
-    /// On the container's loopback: its images have no program that speaks to a unix socket.
+    /// On the container's loopback: not all of its images have a program that can use a Unix socket.
     var port: UInt16
 
     /// Debian's image has bash, Alpine's has nc.
