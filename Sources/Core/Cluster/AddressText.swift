@@ -4,10 +4,11 @@ extension String {
 
     /// The eight numbers of an IPv6 address; `nil`: it is none.
     var numbersOfIPv6: [UInt16]? {
+        guard utf8.contains(UInt8(ascii: ":")) else { return nil }
         let halves = split(separator: "::", omittingEmptySubsequences: false).map {
             $0.split(separator: ":").flatMap(Self.numbers)
         }
-        guard contains(":"), let first = halves.first else { return nil }
+        guard let first = halves.first else { return nil }
         let last = halves.dropFirst().first ?? []
         let zeros = 8 - first.count - last.count
         guard halves.count == 2 ? zeros > 0 : zeros == 0 else { return nil }

@@ -32,6 +32,7 @@ private struct PlacementSolver {
     let desired: Desired
     let observed: Observed
     let live: [MemberName: LiveMember]
+    let others: OtherServersView
     let health: ClusterHealth
     let unknownNodes: [NodeName]
     let zones: [NodeName: String]
@@ -45,6 +46,7 @@ private struct PlacementSolver {
         self.desired = desired
         self.observed = observed
         live = LiveMember.all(desired, observed)
+        others = OtherServersView(desired, observed, live)
         health = ClusterHealth(observed)
         unknownNodes = desired.nodes.map(\.name).filter { observed.nodes[$0]?.value == nil }
         zones = desired.nodes.reduce(into: [:]) { $0[$1.name] = $1.zone }
@@ -79,7 +81,6 @@ private struct PlacementSolver {
 
     /// S14: a container makes no member of its server, and takes no other server's name.
     mutating func refuseClaims() {
-        let others = OtherServersView(desired, observed, live)
         for (name, claims) in LiveMember.claims(desired, observed).sorted(by: { $0.key < $1.key }) {
             let nodes = claims.map(\.node)
             if let stranger = nodes.first(where: { !desired.mayHoldMembers($0) }) {
@@ -166,7 +167,6 @@ private struct PlacementSolver {
     /// no new member goes.
     mutating func keepLive() {
         let room = max(0, desired.postgres.memberCount - placed.count)
-        let others = OtherServersView(desired, observed, live)
         let homes = desired.memberNodes
         var wanted: [Candidate] = []
         for member in live.values where placed[member.name] == nil {

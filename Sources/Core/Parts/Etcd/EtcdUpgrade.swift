@@ -10,8 +10,11 @@ struct EtcdUpgrade: Stage {
         var description: String { "3.\(minor).\(patch)" }
 
         init?(_ image: ImageReference) {
-            guard let found = image.tag?.wholeMatch(of: /v?3\.(\d\d?)\.(\d+)(-.*)?/),
-                let minor = Int(found.1), let patch = Int(found.2)
+            // Such as v3.5.16 or 3.6.0-rc.1. A regular expression would be compiled on each call.
+            let release = (image.tag ?? "").trimmingPrefix("v").prefix { $0 != "-" }
+            let numbers = release.split(separator: ".", omittingEmptySubsequences: false)
+            guard numbers.count == 3, numbers[0] == "3", numbers[1].count <= 2,
+                let minor = Int(numbers[1]), let patch = Int(numbers[2])
             else { return nil }
             (self.minor, self.patch) = (minor, patch)
         }

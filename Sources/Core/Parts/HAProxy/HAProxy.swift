@@ -144,15 +144,15 @@ package struct HAProxy: Component {
     /// It lists exactly the members, and has loaded its file as it is.
     package func outdated(_ answer: JSONValue, on node: NodeName, _ topology: Topology) -> String? {
         let members = Set(topology.places.map(\.name.rawValue))
+        let servers = ProxyServer.list(answer)
         for backend in ["pg_write", "pg_read"] {
-            let shown = Set(
-                ProxyServer.list(answer).filter { $0.backend == backend }.map(\.server))
+            let shown = Set(servers.filter { $0.backend == backend }.map(\.server))
             guard shown != members else { continue }
             let names = shown.isEmpty ? "no server" : shown.sorted().joined(separator: ", ")
             return "\(backend) on \(node) shows \(names)"
         }
         let revision = text(on: node, topology).revision
-        return ProxyServer.list(answer).contains { $0.backend == revision }
+        return servers.contains { $0.backend == revision }
             ? nil : "HAProxy on \(node) has not loaded its current configuration"
     }
 

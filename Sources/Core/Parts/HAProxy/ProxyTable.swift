@@ -18,7 +18,8 @@ extension HAProxy {
             let key = words.firstIndex(of: "port"), key + 1 < words.count,
             let patroni = UInt16(words[key + 1])
         else { return nil }
-        let host = words[2][..<colon].filter { !"[]".contains($0) }
+        let host = String(
+            decoding: words[2][..<colon].utf8.filter { !"[]".utf8.contains($0) }, as: UTF8.self)
         return ListedMember(
             name: MemberName(String(words[1])), host: host,
             ports: MemberPorts(postgres: postgres, patroni: patroni),

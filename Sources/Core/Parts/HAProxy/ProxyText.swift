@@ -10,17 +10,20 @@ struct ProxyText {
     let zone: String?
 
     var text: String {
-        """
-        \(settings)
-        # Which configuration is loaded, for the statistics to tell.
-        backend \(revision)
+        let settings = settings
+        return """
+            \(settings)
+            # Which configuration is loaded, for the statistics to tell.
+            backend \(Self.revision(of: settings))
 
-        """
+            """
     }
 
     /// The name of a backend without servers: another one for each configuration.
-    var revision: String {
-        Self.revisionPrefix + Digest.sha256(settings.utf8).prefix(6).hexadecimal
+    var revision: String { Self.revision(of: settings) }
+
+    private static func revision(of settings: String) -> String {
+        revisionPrefix + Digest.sha256(settings.utf8).prefix(6).hexadecimal
     }
     static let revisionPrefix = "configuration-"
 

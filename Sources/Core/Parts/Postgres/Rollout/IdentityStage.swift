@@ -7,6 +7,7 @@ struct IdentityStage: Stage {
     let draft: Draft
 
     func refuse() {
+        let etcdHosts = knownEtcdHosts()
         for member in situation.live.values.sorted(by: { $0.name < $1.name }) {
             guard let container = situation.container(of: member.name) else { continue }
             refuseScope(of: member.name, container)
@@ -14,7 +15,7 @@ struct IdentityStage: Stage {
             let address = ContainerAddress(member.name.service, on: member.node)
             guard situation.blueprint.spec(address) != nil else { continue }
             refuseNamespace(of: member.name, container)
-            refuseEtcd(of: member.name, container)
+            refuseEtcd(of: member.name, container, known: etcdHosts)
         }
         refuseScopes()
         refuseSystems()
@@ -110,7 +111,8 @@ struct IdentityStage: Stage {
         return JSONValue(spiloConfiguration: settings)?["namespace"]?.string?.withoutOuterSlashes
     }
 
-    private func refuseEtcd(of name: MemberName, _ container: ObservedContainer) {
+    private func refuseEtcd(of name: MemberName, _ container: ObservedContainer, known: Set<String>)
+    {
         let key = Spilo.variables.etcdHosts
         switch container.environment[key] {
         case nil:
@@ -120,7 +122,7 @@ struct IdentityStage: Stage {
                 remedy: "Manage the cluster without Matriarch until all members use etcd's v3 API"
                     + " (ETCD3_HOSTS). If Matriarch recreated them one by one now, they would not"
                     + " find each other.")
-        case .plain(let text) where !isOurEtcd(text.reveal(), of: name, container):
+        case .plain(let text) where !isOurEtcd(text.reveal(), of: name, container, known: known):
             draft.block(
                 code: .etcdNotDeclared, name, seen: "this member runs with \(key) \(text.reveal())",
                 expected: "the address of an etcd member that the manifest declares",
@@ -134,7 +136,7 @@ struct IdentityStage: Stage {
     /// Whether one of the hosts is a declared or listed etcd member, a server of the manifest, or a
     /// container of etcd.
     private func isOurEtcd(
-        _ text: String, of name: MemberName, _ container: ObservedContainer
+        _ text: String, of name: MemberName, _ container: ObservedContainer, known: Set<String>
     ) -> Bool {
         let endpoints = situation.desired.etcd.endpoints
         if !endpoints.isEmpty {
@@ -142,6 +144,10 @@ struct IdentityStage: Stage {
             return node.flatMap(container.etcdEndpoints)?.contains(where: endpoints.contains)
                 == true
         }
+        return ContainerDifference.hosts(text).contains { known.contains(Self.host($0)) }
+    }
+
+    private func knownEtcdHosts() -> Set<String> {
         var known: Set<String> = ["localhost", "127.0.0.1"]
         known.formUnion(situation.desired.etcd.members.map(\.name.rawValue))
         for node in situation.desired.nodes {
@@ -157,7 +163,7 @@ struct IdentityStage: Stage {
         for peer in Rules.etcdMembers(situation.observed) ?? [] {
             known.formUnion(peer.peerURLs.map(Self.host))
         }
-        return ContainerDifference.hosts(text).contains { known.contains(Self.host($0)) }
+        return known
     }
 
     /// Of `http://[fd00::1]:2380` and `etcd-1:2379`.

@@ -47,6 +47,7 @@ extension StopStartStage {
     func letGoOfLog(on node: NodeName? = nil) {
         let live = situation.observed.configuration?.value
         let kept = MaintenanceSlots.names(in: live)
+        guard !kept.isEmpty else { return }
         for member in situation.topology.members where node == nil || member.node == node {
             let slot = situation.observed.slotName(of: member.name)
             let start = draft.steps.first {
