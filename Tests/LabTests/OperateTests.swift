@@ -74,7 +74,7 @@ extension LabTests {
                 Repository.program, ["psql", path, "--", "-XAtc", "show application_name"])
             #expect(name.output.hasPrefix("psql of "), "\(name.text)")
             #expect(
-                try run(Repository.program, ["run", path, "etcd-1", "--", "false"]).status == 1)
+                try run(Repository.program, ["run", path, "postgres-1", "--", "false"]).status == 1)
             let ended = try run("script", ["-qec", Self.terminalOfEndedPsql(path), "/dev/null"])
             #expect(ended.output.contains("ended with 143\r\nas it was\r\n"), "\(ended.text)")
         }

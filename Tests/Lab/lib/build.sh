@@ -96,6 +96,7 @@ build() {
     wait "$server" || failed="$failed server"
     [ -z "$failed" ] || die "not built:$failed (package lists grow old: lab build --fresh)"
     if [ -n "$IMAGE_SOURCE" ]; then publish_pulled; else publish "$(published_spilo)"; fi
+    publish "lab/spilo-17:other-user=$PREFIX/spilo:other-user"
     echo "$IMAGE_SOURCE" >"$CACHE/image-source"
     "$DOCKER" image prune -f --filter "label=$PREFIX.key" >/dev/null
     say "images are ready"
@@ -151,6 +152,8 @@ build_bare() { image "bare:$SUITE" bare "base:$SUITE" --build-arg "SUITE=$SUITE"
 build_spilo() {
     postgres_image trixie bookworm "17 15" && wheel patroni 4.0.4 &&
         spilo_image spilo:4.0-p2 trixie 17 4.0.4 && spilo_image spilo:4.0-p3 trixie 17 4.0.4 || return 1
+    image spilo:other-user spilo postgres:trixie --target spilo-other --build-arg RELEASE=4.0-p3 \
+        --build-arg SUITE=trixie --build-arg PGVERSION=17 --build-arg PATRONI=4.0.4 || return 1
     [ "$AGE" = newest ] || return 0
     postgres_image sid trixie "18 17" && wheel patroni 4.1.0 &&
         spilo_image spilo:4.1-p2 trixie 17 4.1.0 && spilo_image spilo-18:4.1-p2 sid 18 4.1.0

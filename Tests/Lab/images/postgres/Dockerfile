@@ -18,7 +18,7 @@ RUN --mount=type=bind,from=lists,target=/var/lib/apt/lists,rw \
  && printf 'Package: *\nPin: release n=%s\nPin-Priority: 100\n' "$OLDER_SUITE" > /etc/apt/preferences.d/older \
  && apt-get update -qq \
  && for version in $VERSIONS; do \
-        echo "postgresql-$version postgresql-$version-pg-stat-kcache postgresql-$version-set-user"; \
+        printf "postgresql-$version%s\n" '' -cron -pg-stat-kcache -pgextwlist -set-user; \
     done | DEBIAN_FRONTEND=noninteractive xargs apt-get install -y -qq --no-install-recommends \
         python3-click python3-dateutil python3-etcd python3-prettytable python3-psutil python3-psycopg2 \
         python3-urllib3 python3-yaml python3-ydiff \

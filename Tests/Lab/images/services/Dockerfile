@@ -7,5 +7,5 @@ FROM matriarch-lab/base:$SUITE
 RUN --mount=type=bind,from=lists,target=/var/lib/apt/lists,rw \
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
         etcd-server etcd-client haproxy docker-registry pgbouncer postgresql-client python3-psycopg2 python3-yaml curl \
-        tini wget \
+        busybox tini wget \
  && rm -rf /var/cache/apt/*.bin /var/cache/apt/archives/*.deb

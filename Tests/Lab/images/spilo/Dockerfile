@@ -15,7 +15,9 @@ RUN --mount=type=bind,from=patroni,target=/wheels \
 COPY configure.py launch.sh /
 COPY scripts /scripts
 COPY service /etc/service/patroni
-RUN mkdir -p /home/postgres/pgdata && chown -R postgres: /home/postgres
+COPY pgqd /etc/service/pgqd/run
+RUN mkdir -p /home/postgres/pgdata && chown -R postgres: /home/postgres \
+ && chown postgres:root /run && chmod 775 /run
 # Compiled, since it starts for each file of the log.
 COPY envdir wal-g walg_*.py /usr/local/bin/
 RUN python3 -m compileall -q /usr/local/bin
@@ -38,3 +40,8 @@ ENV WALE_VERSION=1.1.1 WALE_ENV_DIR=/run/etc/wal-e.d/env
 
 FROM spilo AS spilo-4.1
 ENV WALG_ENV_DIR=/run/etc/wal-g.d/env
+
+# Spilo lets a package choose the user's IDs, and newer base systems choose these.
+FROM spilo-4.0 AS spilo-other
+RUN groupmod --non-unique --gid 102 postgres && usermod --non-unique --uid 100 postgres \
+ && chown -R postgres: /home/postgres && chown postgres /run

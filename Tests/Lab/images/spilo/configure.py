@@ -202,7 +202,9 @@ def generated():
                 "shared_buffers": "32MB", "jit": "off", "ssl": "on",
                 "logging_collector": "on", "log_destination": "csvlog",
                 "log_directory": "../pg_log", "log_filename": "postgresql-%u.log",
-                "shared_preload_libraries": "pg_stat_statements,set_user,pg_stat_kcache",
+                "shared_preload_libraries": "pg_stat_statements,pgextwlist,set_user,pg_cron,pg_stat_kcache",
+                "extwlist.extensions": "btree_gin,btree_gist,citext,hstore,intarray,ltree,pgcrypto,"
+                                       "pg_trgm,postgres_fdw,tablefunc,uuid-ossp",
                 "ssl_cert_file": ENV["SSL_CERTIFICATE_FILE"],
                 "ssl_key_file": ENV["SSL_PRIVATE_KEY_FILE"]},
             "pg_hba": host_rules(standby)},
