@@ -14,6 +14,7 @@ DESTDIR ?=
 SEEDS  ?= 10000
 FIRST  ?= 1
 SEED   ?=
+MINIO  ?= $(shell command -v minio)
 LAB    := Tests/Lab/lab
 SOURCES := Package.swift Sources Tests
 PROGRAM := .build/release/matriarch
@@ -65,6 +66,7 @@ drills: check fuzz-short ## What takes longer: all lab tests, faults, fuzzing, m
 	MATRIARCH_FAULTS=all $(MAKE) lab-test
 	MATRIARCH_LAB_AGE=newest $(LAB_TESTS) 'LabTests.(MainJob|ThreeServer|MajorVersion|Upgrade)Tests'
 	scripts/with-lab Tests/Lab/published-images
+	$(if $(MINIO),$(MAKE) minio-test,@echo 'minio is not installed, so the backup drills on MinIO are skipped.')
 	$(MAKE) test-optimised
 	$(MAKE) mutate
 	$(MAKE) package-test
@@ -89,6 +91,11 @@ test-build: test-deps
 .PHONY: lab-test
 lab-test: test-build ## All tests against the real lab (starts it, and ends what it started)
 	$(LAB_TESTS) LabTests
+
+.PHONY: minio-test
+minio-test: test-build ## The backup drills on MinIO, with TLS and Object Lock (MINIO=/path/to/minio)
+	MATRIARCH_LAB_MINIO='$(or $(MINIO),$(error minio is not installed; set MINIO to its path))' \
+	    $(LAB_TESTS) 'LabTests.(Backup|EveryFeature)Tests'
 
 .PHONY: faults
 faults: test-build ## Every fault on the lab, and the table of what became of each (40 minutes)

@@ -45,6 +45,35 @@ extension LabTests {
             try Lab.until("the plan is empty") { try Matriarch.plan(manifest).status == 0 }
         }
 
+        @Test("an image with another user ID is refused before any member uses it")
+        func otherUser() throws {
+            let manifest = try DefaultCluster.running()
+            let other = try manifest.replacing("zalando/\(Images.older)", "lab/spilo-17:other-user")
+            let outcome = try Matriarch.start(["apply", try other.write(), "--yes"]).wait()
+            #expect(outcome.status == 4, "\(outcome.text)")
+            #expect(outcome.text.contains("other-user has ID 100; expected 101"), "\(outcome.text)")
+            for node in Lab.servers {
+                #expect(!(try Lab.ssh(node, "docker ps -a")).contains("other-user"))
+            }
+            try DefaultCluster.apply(manifest)
+        }
+
+        @Test("the servers' credentials cannot delete a locked backup", .enabled(if: MinIO.isUsed))
+        func objectLock() throws {
+            _ = try DefaultCluster.running()
+            func request(_ words: String...) throws -> Outcome {
+                try run(Repository.root.appending(path: "Tests/Lab/lab").path, ["s3"] + words)
+            }
+            let versions = try request("?versions=").output
+                .matches(of: /<Key>([^<]+)<\/Key>.*?<VersionId>([^<]+)</)
+            for folder in ["/basebackups_005/", "/wal_005/"] {
+                let object = try #require(versions.first { $0.1.contains(folder) })
+                let deletion = try request("/\(object.1)?versionId=\(object.2)", "-X", "DELETE")
+                #expect(deletion.output.contains("WORM protected"), "\(deletion.text)")
+            }
+            try DefaultCluster.command("backup verify")
+        }
+
         @Test("restore --as serves a copy with the committed rows")
         func restoredCopy() throws {
             _ = try DefaultCluster.running()
@@ -55,10 +84,8 @@ extension LabTests {
                     "restore", "--to", "latest", "--as", "drill", "--yes")
                 let host = try #require(
                     restore.output.matches(of: /172\.30\.0\.\d+/).last, "\(restore.text)")
-                // A copy has no TLS.
                 let rows = try DefaultCluster.sql(
-                    "select id from copied", host: String(host.0), port: 5532,
-                    environment: ["PGSSLMODE": "disable"])
+                    "select id from copied", host: String(host.0), port: 5532)
                 #expect(rows.output == "7\n", "\(rows.text)")
                 try DefaultCluster.command("restore", "--remove", "drill", "--yes")
             }

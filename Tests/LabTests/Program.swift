@@ -150,7 +150,7 @@ struct Manifest {
         let folder = Repository.state.appending(path: "manifests")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         let file = folder.appending(path: "\(name).yaml")
-        try text.replacingOccurrences(of: "../Tests/Lab/.state/", with: "../")
+        try MinIO.adapt(text).replacingOccurrences(of: "../Tests/Lab/.state/", with: "../")
             .write(to: file, atomically: true, encoding: .utf8)
         return file.path
     }

@@ -32,6 +32,12 @@ build_store() {
 # store_up [CONTAINER NETWORK ADDRESS]
 store_up() {
     local name=${1:-$STORE} address=${3:-$STORE_ADDRESS}
+    if [ "$name" = "$STORE" ]; then
+        # The store is recreated when MATRIARCH_LAB_MINIO changes.
+        [ "$("$DOCKER" container inspect -f "{{index .Config.Labels \"$PREFIX.minio\"}}" "$name" 2>/dev/null)" = "$MINIO" ] ||
+            "$DOCKER" rm -fv "$name" >/dev/null 2>&1 || true
+        [ -z "$MINIO" ] || { minio_up; return; }
+    fi
     if ! "$DOCKER" container inspect "$name" >/dev/null 2>&1; then
         "$DOCKER" run -d --name "$name" --hostname store --label "$PREFIX=store" \
             --network "${2:-$NETWORK}" --ip "$address" \
@@ -46,5 +52,6 @@ store_up() {
 store_answers() { curl -sS -m 2 -o /dev/null "http://$1:9000/"; }
 
 store_empty() {
+    [ -z "$MINIO" ] || { minio_empty; return; }
     "$DOCKER" exec "$STORE" find /srv/backups /srv/.nanio/multipart -mindepth 1 -delete
 }
