@@ -32,6 +32,7 @@ databases=$(psql -XAtd "$connection" \
     -c 'select quote_ident(datname) from pg_database where datallowconn order by oid')
 {
     roles
+    echo 'create extension if not exists pg_cron schema pg_catalog; grant usage on schema cron to admin;'
     echo '\i /scripts/postgres_database.sql'
     while IFS= read -r database; do extensions "$database"; done <<<"$databases"
 } | psql -qXd "$connection"

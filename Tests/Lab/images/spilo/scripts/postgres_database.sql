@@ -1,7 +1,4 @@
--- What Spilo makes in the database postgres alone, with less in it: pg_cron, and the server's log as a table.
-create extension if not exists pg_cron schema pg_catalog;
-grant usage on schema cron to admin;
-
+-- What Spilo makes in the database postgres alone, with less in it: the server's log as a table.
 create extension if not exists file_fdw schema public;
 create server if not exists pglog foreign data wrapper file_fdw;
 create table if not exists public.postgres_log (log_time timestamptz, message text);
