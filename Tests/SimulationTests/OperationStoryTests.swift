@@ -56,6 +56,12 @@ struct OperationStoryTests {
         #expect(try await problems(of: OperationStory(seed: 1386)) == [])
     }
 
+    /// The leader's data was exchanged but not committed, and its server was back before the leader key had expired.
+    @Test("finish an upgrade after a brief power failure of the leader's server")
+    func briefPowerFailure() async throws {
+        #expect(try await problems(of: OperationStory(seed: 4206)) == [])
+    }
+
     /// Somebody starts a member in the middle of the command.
     @Test("violate S16 without the guard that all members are down")
     func guardIsNeeded() async throws {

@@ -9,7 +9,8 @@ extension World {
         if let leader = dcs.leader.flatMap(directory(of:)),
             leader.identity.history != data[key]?.identity.history
         {
-            return .stuck
+            // Patroni never starts the data of another system, so the replica merely finds no leader.
+            return leader.identity.system == dcs.system ? .stuck : .detached
         }
         return archiveLasts.map { .replaying(until: now + $0) } ?? .following
     }
