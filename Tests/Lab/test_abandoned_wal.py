@@ -51,6 +51,34 @@ class AbandonedWALTests(unittest.TestCase):
         self.assertEqual(self.rows_of_replica_after_failover("between", "select pg_switch_wal()"),
                          ["before", "of the new leader"])
 
+    def test_segments_are_fetched_unless_the_replica_leaves_their_timeline(self):
+        leader, replica = (Member(self.folder, name, self.store.port, WALG_S3_PREFIX="s3://bucket/fetched")
+                           for name in ("leader", "replica"))
+        leader.create()
+        self.addCleanup(leader.stop_server)
+        replica.follow(leader)
+        passed = leader.sql("select pg_current_wal_lsn()")
+        leader.sql("create table film (title text)")
+        wait_for("the replica has the table", lambda: replica.sql("select to_regclass('film')") == "film")
+        replica.stop_server("fast")
+        positions = [leader.sql("insert into film values ('a')", "select pg_switch_wal()") for _ in range(3)]
+        segments = [leader.sql(f"select pg_walfile_name('{position}')") for position in positions]
+        leader.wait_until_archived()
+
+        def fetched(branch):
+            history = f"1\t{branch}\tno recovery target specified\n\n2\t1/0\tno recovery target specified\n"
+            (replica.data / "pg_wal/00000003.history").write_text(history, encoding="utf-8")
+            results = []
+            for segment in segments:
+                (replica.data / "pg_wal/RECOVERYXLOG").unlink(missing_ok=True)
+                results.append(replica.archive("fetch", segment, "pg_wal/RECOVERYXLOG", folder=replica.data))
+            return [error if status else "fetched" for status, _, error in results]
+
+        self.assertEqual(fetched(positions[1]), ["fetched"] + [
+            f"Not fetching {segment}, because a failover ended its timeline at {positions[1]}."
+            for segment in segments[1:]])
+        self.assertEqual(fetched(passed), ["fetched"] * 3)
+
 
 if __name__ == "__main__":
     unittest.main()

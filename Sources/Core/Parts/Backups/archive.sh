@@ -329,7 +329,10 @@ fetch() { # NAME PATH
         # pg_rewind takes a refusal for its end, and stumbles over files that WAL-G fetches ahead.
         export WALG_DOWNLOAD_CONCURRENCY=1
         insist 600 download "$@" || exit 1
-    elif is_abandoned "$1" || is_nowhere "$1" || [ "$(find "$notes-down" -mmin -1 2>/dev/null)" ]; then
+    elif is_abandoned "$1"; then
+        say "Not fetching $1, because a failover ended its timeline at $branch." >&2
+        exit 1
+    elif is_nowhere "$1" || [ "$(find "$notes-down" -mmin -1 2>/dev/null)" ]; then
         exit 1
     else
         # A standby has its leader to ask. It must start and take over also while the store is down, so it
@@ -344,6 +347,8 @@ fetch() { # NAME PATH
     fi
 }
 
+# Whether this segment belongs to a timeline that the replica leaves in or before that segment.
+#
 # A leader that is cut off from the other servers may keep archiving its timeline after the failover. Until the new
 # timeline's segment is archived, PostgreSQL asks for the old timeline's instead, and would replay past the branch
 # point. Patroni does not rewind a replica that diverges so late.
@@ -351,8 +356,16 @@ is_abandoned() { # NAME
     case $1 in *.*) return 1 ;; esac
     for newest in "$PGDATA"/pg_wal/*.history; do :; done
     [ -e "$newest" ] || return
-    branch=$(awk -v timeline=$((0x${1%????????????????})) '$1 == timeline { print $2 }' "$newest")
-    [ "$branch" ] && [ ! "${1#????????}" \< "$(segment_of "$branch")" ]
+    timeline=$((0x${1%????????????????}))
+    branch=$(awk -v timeline=$timeline '$1 == timeline { print $2 }' "$newest")
+    [ "$branch" ] && first=$(segment_of "$branch") && [ ! "${1#????????}" \< "$first" ] || return
+    # A replica that is already past the branch point ignores that history, and stays on its timeline.
+    programs
+    replayed=$(pg_controldata "$PGDATA" | awk -v timeline=$timeline '
+        /^Minimum recovery ending location/ { location = $NF }
+        /^Min recovery ending loc.s timeline/ { print $NF == timeline ? location : "0/0" }')
+    [ "$replayed" ] &&
+        [ $((0x${replayed%/*} << 32 | 0x${replayed#*/})) -le $((0x${branch%/*} << 32 | 0x${branch#*/})) ]
 }
 
 # A promotion waits for each answer, so this one comes without the store where that cannot have the file. It
