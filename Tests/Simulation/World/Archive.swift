@@ -10,7 +10,8 @@ extension World {
             leader.identity.history != data[key]?.identity.history
         {
             // Patroni never starts the data of another system, so the replica merely finds no leader.
-            return leader.identity.system == dcs.system ? .stuck : .detached
+            let isLeading = dcs.leader.flatMap { instances[$0] }?.isLeading == true
+            return isLeading || leader.identity.system == dcs.system ? .stuck : .detached
         }
         return archiveLasts.map { .replaying(until: now + $0) } ?? .following
     }
