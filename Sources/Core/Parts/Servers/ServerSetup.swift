@@ -29,7 +29,7 @@ package struct ServerSetup: Hashable, Sendable {
                 name: "docker", act: "install",
                 cause: "docker with compose 2.8 or later is not installed"),
             Need(
-                name: "live-restore", act: "enable",
+                name: "live-restore", act: "turn on",
                 cause: "a restart of docker would stop PostgreSQL"),
             Need(
                 name: "boot", act: "start docker",
@@ -42,7 +42,7 @@ package struct ServerSetup: Hashable, Sendable {
                 name: "clock", act: "synchronize with a time server",
                 cause: "certificates and backups depend on an accurate clock"),
             Need(
-                name: "updates", act: "enable",
+                name: "updates", act: "turn on",
                 cause: "security updates should be installed automatically, except for docker"),
         ]
         if !keys.isEmpty {
