@@ -220,7 +220,6 @@ import Testing
             """
             \\o /dev/null
             select pg_create_physical_replication_slot('cdc', true);
-            create role matriarch_pooler;
             create database crm;
             \\connect crm
             create unlogged table cache (i int primary key); insert into cache values (1);
@@ -231,9 +230,6 @@ import Testing
         _ = listener.firstOutput()
         let busy = try server.session("import", "begin; select 1;")
         _ = busy.firstOutput()
-        // This one goes on with the next leader.
-        let pooled = try server.session("shop - 10.0.0.9:40312", "begin; select 1;")
-        _ = pooled.firstOutput()
         try until("all is made") {
             let activity = try server.activity()
             return activity.clients?.sessions == 2 && !activity.unloggedTables.isEmpty
@@ -244,6 +240,6 @@ import Testing
         #expect(activity.idleSlot?.name == "cdc" && activity.slowReader == nil)
         #expect(activity.unloggedTables == ["crm.public.cache"])
         #expect(activity.uptime.map { $0 < 300 } == true && activity.reign == nil)
-        withExtendedLifetime([listener, busy, pooled]) {}
+        withExtendedLifetime([listener, busy]) {}
     }
 }

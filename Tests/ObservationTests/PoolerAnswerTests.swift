@@ -33,6 +33,13 @@ struct PoolerAnswerTests {
         #expect(try PoolerAnswer((Self.process(paused: "yes") + Self.process()).bytes).isPaused)
     }
 
+    @Test("counts the applications' sessions on the leader, without readers and password lookups")
+    func leaderSessions() throws {
+        let text = Self.process().replacing("shop|pgbouncer", with: "shop|\(Pooler.role)")
+        let answer = try PoolerAnswer((text + text).bytes)
+        #expect(answer.leaderSessions == 3 && answer.busyLeaderSessions == 2)
+    }
+
     @Test("has the reason why nobody can log in")
     func refusal() throws {
         let text = Self.process() + Self.process() + "login|FATAL:  a|b\n"
@@ -40,6 +47,17 @@ struct PoolerAnswerTests {
         #expect(answer.refusal == "FATAL:  a|b")
         let pooler = Pooler(image: ImageReference("p"), nodes: ["db-1"])
         #expect(pooler.trouble(answer.json, on: "db-1") == "refuses logins: FATAL:  a|b")
+    }
+
+    /// A pool that was full for 2 to 10 seconds was reported as an outage.
+    @Test("does not count a login that timed out in a short queue as refused")
+    func shortQueue() throws {
+        let login = "login|\(PoolerAnswer.timeout) after 2 s\n"
+        let queue = try PoolerAnswer(
+            (Self.process(waiting: 9, longest: 4) + Self.process() + login).bytes)
+        #expect(queue.loginFailure == nil && queue.fullPool == nil)
+        let idle = try PoolerAnswer((Self.process() + Self.process() + login).bytes)
+        #expect(idle.loginFailure == "the login timed out after 2 s")
     }
 
     @Test("has who controls the password lookup, and the number of databases")

@@ -9,6 +9,9 @@ struct PoolerAnswer: Equatable {
     var longest = 0
     /// How many server connections are in use in the databases that have a queue.
     var busy = 0
+    /// The connections to the leader that serve applications, and how many of them are in use.
+    var leaderSessions = 0
+    var busyLeaderSessions = 0
     var isPaused = false
     /// Why nobody can log in.
     var refusal: String?
@@ -38,7 +41,11 @@ struct PoolerAnswer: Equatable {
                     version = fields[0].split(separator: " ").last.map(String.init) ?? ""
                     processes += 1
                 case "database" where fields[0] != "pgbouncer" && fields.count == header.count:
-                    let (queued, active) = (waiting, add(header, fields))
+                    let (queued, counted, active) = (waiting, servers, add(header, fields))
+                    if processes == 1, fields.dropFirst().first != Pooler.role[...] {
+                        leaderSessions += servers - counted
+                        busyLeaderSessions += active
+                    }
                     // All roles share a database's limit.
                     let pool = pools["\(processes) \(fields[0])"] ?? (0, false)
                     pools["\(processes) \(fields[0])"] = (
@@ -87,6 +94,8 @@ struct PoolerAnswer: Equatable {
         (clients, waiting) = (number("clients"), number("waiting"))
         (servers, longest) = (number("servers"), number("longest_wait_seconds"))
         busy = number("busy_servers")
+        leaderSessions = min(max(number("leader_sessions"), 0), 1_000_000)
+        busyLeaderSessions = min(max(number("busy_leader_sessions"), 0), 1_000_000)
         isPaused = json["is_paused"] == .bool(true)
         refusal = json["refusal"]?.string
         isLookupUntrusted = json["is_lookup_untrusted"] == .bool(true)
@@ -99,6 +108,8 @@ struct PoolerAnswer: Equatable {
             "waiting": .int(Int64(waiting)), "servers": .int(Int64(servers)),
             "longest_wait_seconds": .int(Int64(longest)), "is_paused": .bool(isPaused),
             "busy_servers": busy > 0 ? .int(Int64(busy)) : nil,
+            "leader_sessions": leaderSessions > 0 ? .int(Int64(leaderSessions)) : nil,
+            "busy_leader_sessions": busyLeaderSessions > 0 ? .int(Int64(busyLeaderSessions)) : nil,
             "refusal": refusal.map { .string($0) },
             "is_lookup_untrusted": isLookupUntrusted ? .bool(true) : nil,
             "databases": databases.map { .int(Int64($0)) },
@@ -112,9 +123,9 @@ struct PoolerAnswer: Equatable {
             + " \(plural(waiting, "client")) waiting for up to \(longest) s"
     }
 
-    /// The refusal, unless Matriarch's own login only waited in the queue of a full pool.
+    /// The refusal, unless Matriarch's own login only waited in a queue for busy connections.
     var loginFailure: String? {
-        fullPool != nil && refusal?.hasPrefix(Self.timeout) == true ? nil : refusal
+        !isPaused && busy > 0 && refusal?.hasPrefix(Self.timeout) == true ? nil : refusal
     }
 
     static let timeout = "the login timed out"

@@ -92,6 +92,8 @@ struct PoolerText {
         return lines.isEmpty ? "" : "\n[users]\n" + lines.joined()
     }
 
+    /// `application_name_add_host` is off because it gives each client its own name, which costs a round trip whenever
+    /// a server connection gets another client.
     private func settings(for way: Way) -> String {
         let desired = topology.desired
         let database = pooler.server(from: node, topology)
@@ -100,8 +102,6 @@ struct PoolerText {
         let wait = desired.rollout.recoveryTimes.poolerLogin.components.seconds
         let address =
             "host=\(database.host) port=\(isForWrites ? database.port : database.readPort)"
-        // A name for each client costs a round trip whenever a server connection gets another client.
-        let addsHost = desired.spansRegions ? 0 : 1
         let routing = route == nil ? "" : "\n\n%include \(Self.scratch)/\(way.rawValue).route"
         let defaults = """
             [databases]
@@ -136,7 +136,7 @@ struct PoolerText {
             server_login_retry = 0.2
 
             \(pooler.startupSettings)
-            application_name_add_host = \(addsHost)
+            application_name_add_host = 0
             log_connections = 0
             log_disconnections = 0
 

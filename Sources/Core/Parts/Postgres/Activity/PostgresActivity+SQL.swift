@@ -68,13 +68,6 @@ extension PostgresActivity {
         ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END || '.history', true)
         """
 
-    /// Whether a session outlives a switchover, as its client waits meanwhile. PgBouncer adds the client's
-    /// address to its name.
-    private static let waitsAtPooler = """
-        NOT pg_is_in_recovery() AND EXISTS (SELECT FROM pg_roles WHERE rolname = '\(Pooler.role)') \
-        AND (usename = '\(Pooler.role)' OR application_name ~ ' - [^ ]+:[0-9]+$')
-        """
-
     /// Who waits for an application's own lock, or for the end of old transactions as CREATE INDEX
     /// CONCURRENTLY does, holds up nobody. Of a queue the first one keeps the lock.
     ///
@@ -172,7 +165,7 @@ extension PostgresActivity {
         'busy', count(*) FILTER (WHERE xact_start IS NOT NULL), \
         'listeners', count(*) FILTER (WHERE query ILIKE 'listen %')) FROM sessions \
         WHERE backend_type = 'client backend' AND pid <> pg_backend_pid() \
-        AND application_name NOT ILIKE 'patroni%' AND NOT (\(waitsAtPooler))), \
+        AND application_name NOT ILIKE 'patroni%' AND usename <> '\(Pooler.role)'), \
         'archiving', (SELECT json_build_object('hangs', fails IS NOT TRUE \
         AND (current_setting('archive_command') <> '' \
         OR coalesce(current_setting('archive_library', true), '') <> ''), \

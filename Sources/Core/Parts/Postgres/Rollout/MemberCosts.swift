@@ -108,10 +108,24 @@ extension Draft {
         }
     }
 
+    /// A member's sessions, without those whose clients PgBouncer holds. PostgreSQL cannot tell them apart, so
+    /// PgBouncer's own count is subtracted.
+    private func disconnectedClients(of name: MemberName) -> PostgresActivity.Clients? {
+        guard var clients = situation.health[name].activity?.clients else { return nil }
+        guard name == situation.observed.leader, situation.desired.pooler?.longestWait != nil
+        else { return clients }
+        for pooler in situation.observed.poolers.values {
+            clients.sessions = max(clients.sessions, 0) - Int64(pooler.leaderSessions)
+            clients.busy = max(clients.busy, 0) - Int64(pooler.busyLeaderSessions)
+        }
+        clients.busy = min(clients.busy, clients.sessions)
+        return clients
+    }
+
     /// Whoever is connected has to connect again.
     private func tellOfSessions(on members: [MemberName]) {
         let found = members.compactMap { name -> String? in
-            guard let clients = situation.health[name].activity?.clients, clients.sessions > 0
+            guard let clients = disconnectedClients(of: name), clients.sessions > 0
             else { return nil }
             let parts = [
                 clients.busy > 0 ? "\(clients.busy) in a transaction" : nil,
