@@ -30,7 +30,7 @@ struct PoolerPauseTests {
             for word; do
               echo "$word" >> asked
               case $word in
-                PAUSE) [ ! -e busy ] || { touch paused; exit 124; }; touch paused ;;
+                PAUSE) touch paused; [ ! -e busy ] || { echo Terminated >&2; exit 143; } ;;
                 RESUME) rm paused || exit ;;
                 'SHOW CLIENTS')
                   for id in 7 8 9; do
@@ -48,6 +48,7 @@ struct PoolerPauseTests {
                   ;;
                 'SHOW STATE') [ -e paused ] && echo 'paused|yes' || echo 'paused|no' ;;
                 SELECT*)
+                  [ ! -e slow ] || { rm slow; /bin/sleep 0.2; }
                   # Round robin between the new leader and a stopped one.
                   if [ -e two-servers ]; then
                     flock turn sh -c 'echo >> turn; [ $(($(wc -l < turn) % 2)) = 0 ]' || exit 2
@@ -147,6 +148,28 @@ struct PoolerPauseTests {
         #expect(seen.status == 0)
         // In hundredths of a second: two looks were in vain.
         #expect(try #require(Int(seen.output.dropLast())) >= 80)
+        held.end()
+    }
+
+    /// Twenty logins a second delayed the promotion on a busy server.
+    @Test("the leader is probed less often where a login is slow", arguments: Shell.different)
+    func slowLogin(shell: Shell) throws {
+        try scratch.write("", to: "slow")
+        try scratch.program(
+            "sleep", "[ $1 != 0.1 ] || echo >> '\(scratch.path)/ticks'; exec /bin/sleep $1")
+        let held = try shell.start(hold.command.script, path: scratch.path)
+        #expect(held.firstOutput() == "held\n")
+        try until("twelve intervals have passed") {
+            ((try? scratch.text("ticks"))?.count ?? 0) >= 12
+        }
+        let logins = try scratch.text("asked").split(separator: "\n").count {
+            $0.hasPrefix("SELECT")
+        }
+        let ticks = try scratch.text("ticks").count
+        // One login precedes the pause, and one probe precedes the first interval.
+        #expect(logins <= ticks / 4 + 2)
+        try scratch.write("1798113850.1\n", to: "leader")
+        try until("clients resume") { !isPaused }
         held.end()
     }
 

@@ -55,7 +55,7 @@ struct PoolerPause {
     var mark = "\(PoolerText.scratch)/pause"
     /// In seconds. Shorter than clients wait for a login (`client_login_timeout`).
     var longest = 45
-    /// Seconds between two questions for the leader.
+    /// The shortest time between two probes for the leader, in seconds.
     var interval = 0.1
     /// For how many seconds HAProxy may list both the old and the new leader.
     var overlap = 2
@@ -102,6 +102,8 @@ struct PoolerPause {
     ///
     /// A login takes eight round trips, so it gets three seconds unless the leader turns out to be near.
     ///
+    /// After a timeout, the shell of busybox prints "Terminated", which is kept out of the error message.
+    ///
     /// The leader is asked as PgBouncer itself does it: left alone, psql tries again without TLS during a switchover.
     private var pause: String {
         """
@@ -117,7 +119,8 @@ struct PoolerPause {
         patience=3 begun=$(clock)
         since=$(ask "$1") || { begun=$(clock); since=$(ask "$1"); }
         [ -n "$since" ] || { echo 'PgBouncer cannot reach the leader' >&2; exit 1; }
-        [ $(($(clock) - begun)) -ge 25 ] || patience=\(spansRegions ? 3 : 1)
+        login=$(($(clock) - begun))
+        [ $login -ge 25 ] || patience=\(spansRegions ? 3 : 1)
         \(followsRoute ? "since=$(cat \(PoolerRoute.current)); " : "")mine=$$-$(clock)
         rm -f \(mark).*
         echo "$mine" > \(mark)
@@ -128,10 +131,10 @@ struct PoolerPause {
         begun=$(clock)
         { \(watch)
         } < /dev/null > /dev/null 2>&1 &
-        \(console("PAUSE"))
+        { \(console("PAUSE")); } 2> \(over).errors
         status=$?
         isMine || { \(console("RESUME")); exit 1; }
-        case $status in 0) exit ;; 124 | 143) ;; *) exit 1 ;; esac
+        case $status in 0) exit ;; 124 | 143) ;; *) cat \(over).errors >&2; exit 1 ;; esac
         """
     }
 
@@ -150,14 +153,21 @@ struct PoolerPause {
     /// Waits until HAProxy routes to a new leader and to no other member.
     ///
     /// A probe does not wait for the previous one, because HAProxy keeps a connection to a stopped leader for a second.
+    /// The longer the first login took, the fewer probes there are, down to one in 0.4 s. On a busy server they would
+    /// otherwise pile up, and take the CPU that Patroni needs for the promotion.
     ///
     /// HAProxy can still list the old leader for a moment after the new one. It cuts a login that it sent there, and
     /// PgBouncer then refuses clients. So two simultaneous logins have to succeed, one of which round robin would
     /// send to the old leader. HAProxy's checks need less than two seconds, and a busy server may fail every pair.
     private var awaitLeader: String {
         """
-        while waits && [ ! -e \(over).seen ]; do
-            { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && : > \(over).seen; } &
+        spacing=$((1 + login / 5)) turn=0
+          [ $spacing -le \(widestSpacing) ] || spacing=\(widestSpacing)
+          while waits && [ ! -e \(over).seen ]; do
+            if [ $((turn % spacing)) = 0 ]; then
+              { now=$(ask "$1") && [ "${now:-$since}" != "$since" ] && : > \(over).seen; } &
+            fi
+            turn=$((turn + 1))
             sleep \(interval)
           done
           seen=$(clock)
@@ -166,6 +176,9 @@ struct PoolerPause {
           done
         """
     }
+
+    /// The most intervals from one probe to the next.
+    private var widestSpacing: Int { max(1, 400 / Int(1000 * interval)) }
 
     private var awaitRoute: String {
         #"while waits && [ "$(cat \#(PoolerRoute.current))" = "$since" ]; do sleep \#(interval); done"#
