@@ -1,5 +1,6 @@
 /// Fails where the user `postgres` of an image could not read the files that only members may read: their TLS
-/// keys and the settings of backups. Spilo leaves that user's ID to the package manager.
+/// keys and the settings of backups. Spilo leaves that user's ID to the package manager. With backups, it also
+/// fails for an image without WAL-G, whose replicas would work until one of them has to archive.
 struct CheckImageUser: Action.Task, PreflightCheck {
     var image: ImageReference
     /// A server that has the image.
@@ -13,7 +14,22 @@ struct CheckImageUser: Action.Task, PreflightCheck {
     func traits(in topology: Topology) -> Traits { Traits(words: Words(preparing: node, summary)) }
 
     func effects(_ facts: Facts) throws -> [Effect] {
-        [.command(summary, try script, limit: Action.pullLimit, on: node)]
+        let hasBackups = facts.topology.desired.components[Backups.self] != nil
+        let text = try script + (hasBackups ? backupToolCheck : "")
+        return [.command(summary, text, limit: Action.pullLimit, on: node)]
+    }
+
+    /// Follows `script`, which sets `$image`.
+    var backupToolCheck: String {
+        let question = ShellWord.quoted(Spilo.unpacking + "command -v wal-g")
+        return """
+            if ! docker run --rm --network none --entrypoint sh "$image" -c \(question) > /dev/null; then
+              echo "cannot find wal-g in $image, so it could not archive WAL. No member was given this image. Use \
+            an image that includes WAL-G" >&2
+              exit 74
+            fi
+
+            """
     }
 
     var script: String {
