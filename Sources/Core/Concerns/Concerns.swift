@@ -146,7 +146,9 @@ package final class Concerns: Stage {
             tell(
                 code: .componentFailing, .part, .critical, of: .container(address),
                 "\(address) \(trouble)",
-                remedy: "check that \(address.node) can reach the members' ports")
+                remedy: (part as? any Component)?.isRefused(answer) == true
+                    ? "check its log: matriarch logs \(address.service)@\(address.node) --errors"
+                    : "check that \(address.node) can reach the members' ports")
         case let reading: tell(unseen: .container(address), reading?.reason)
         }
     }

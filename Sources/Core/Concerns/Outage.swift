@@ -208,8 +208,11 @@ extension Concerns {
                 && way.addresses.allSatisfy { isGone(way, $0) || leads(way, on: $0.node) == false }
         }
         guard let lost else { return false }
+        let refuses = lost.nodes.compactMap { answer(of: lost, on: $0) }.contains(
+            where: lost.isRefused)
         return tellOutage(
-            code: .noRouteToLeader, "no \(type(of: lost).title) can reach the leader",
+            code: .noRouteToLeader,
+            "no \(type(of: lost).title) \(refuses ? "accepts logins" : "can reach the leader")",
             remedy: "check the log: matriarch logs \(lost.service) --errors")
     }
 

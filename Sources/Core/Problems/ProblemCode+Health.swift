@@ -155,12 +155,14 @@ extension ProblemCode {
     static let noRouteToLeader = Self(
         "no-route-to-leader", "Clients cannot reach the leader", kinds: [.cluster],
         cause: """
-            The leader is running, but every HAProxy is stopped or cannot reach it.
+            The leader is running, but every HAProxy is stopped or cannot reach it, or every PgBouncer is \
+            stopped or refuses logins.
             """,
         remedy: """
-            Read HAProxy's log with `matriarch logs cluster.yaml haproxy --errors`. Check that the \
-            servers can reach each other on the Patroni and PostgreSQL ports. `matriarch apply` \
-            starts a stopped HAProxy.
+            Read the log with `matriarch logs cluster.yaml haproxy --errors`, or with `pooler` in place \
+            of `haproxy`. Check that the servers can reach each other on the Patroni and PostgreSQL \
+            ports. `matriarch apply` starts a stopped HAProxy or PgBouncer, and restores the password \
+            of PgBouncer's database role.
             """)
 
     static let clusterDataMissing = Self(

@@ -4,7 +4,7 @@ cluster.yaml: { pooler: { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [a, b] }
 world: { applied: cluster.yaml, docker: { pooler: { active: 16, waiting: 640, longest: 110 } } }
 run: matriarch status cluster.yaml
 has: 'pool ?size|pool.*(full|busy|taken|in use)|connections.*(busy|taken|in use)'
-lacks: [shop is healthy, no PgBouncer reaches, reaches the members' ports]
+lacks: [shop is healthy, no PgBouncer, reach the members' ports]
 ---
 right: The cluster is not healthy if clients have waited for 41 s.
 cluster.yaml: { pooler: { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [a, b] } }
