@@ -13,4 +13,11 @@ cluster.yaml: { firewall: { clients: [198.51.100.0/24] } }
 world: { applied: before.yaml, docker: { subnet: 172.28.0.0/16 } }
 run: matriarch plan cluster.yaml
 has: Plan for shop
-lacks: [In the way, overlap]
+lacks: address-in-docker-range
+---
+right: A private network that equals Docker's range is reported too.
+before.yaml: {}
+cluster.yaml: { firewall: { clients: [172.28.0.0/16] } }
+world: { applied: before.yaml, docker: { subnet: 172.28.0.0/16 } }
+run: matriarch plan cluster.yaml
+has: address-in-docker-range

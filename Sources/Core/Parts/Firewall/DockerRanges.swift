@@ -17,8 +17,7 @@ extension Draft {
         }
         for (subnet, names) in servers.sorted(by: { $0.key < $1.key }) {
             guard let docker = AddressRange(subnet) else { continue }
-            // Whoever lists exactly Docker's range means its containers.
-            let lost = ranges.filter { docker.includes($0.range) && docker != $0.range }.map(\.text)
+            let lost = ranges.filter { docker.includes($0.range) }.map(\.text)
             guard !lost.isEmpty else { continue }
             advise(
                 code: .addressInDockerRange,
