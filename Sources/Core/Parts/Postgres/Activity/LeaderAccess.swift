@@ -47,7 +47,7 @@ extension LeaderAccess {
         sessions = []
         for _ in range(2):
             session = subprocess.Popen(["psql", "-XqAtw", "-d", address], stdin=subprocess.PIPE,
-                                       stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+                                       stdout=subprocess.PIPE, stderr=subprocess.STDOUT, universal_newlines=True)
             sessions.append(session)
             try:
                 session.stdin.write("IDENTIFY_SYSTEM;\n")

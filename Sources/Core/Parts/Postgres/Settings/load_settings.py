@@ -40,7 +40,7 @@ def patroni():
 
 @contextlib.contextmanager
 def as_root():
-    """Where the folder is root's alone, as Spilo's /run is."""
+    """Acts as root, for a folder that only root may write to."""
     os.seteuid(0 if is_of_root else user.pw_uid)
     try:
         yield
@@ -113,7 +113,7 @@ def ask(query):
         answer = subprocess.run(
             ["psql", "-XqwAt", "-U", "postgres", "-d", "postgres", "-c", query],
             env={**os.environ, "PGOPTIONS": "--search_path=pg_catalog"},
-            capture_output=True, text=True, timeout=20, preexec_fn=as_user)
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE, universal_newlines=True, timeout=20, preexec_fn=as_user)
     except subprocess.TimeoutExpired:
         return None, "no answer in 20 s"
     if answer.returncode == 0:
