@@ -112,6 +112,10 @@ struct LogRequestTests {
         }
         #expect(isError("FATAL (a@b): no") && isError("[WARNING] (8) : Server is DOWN"))
         #expect(!isError("LOG: checkpoint complete") && !isError("errorless"))
+        #expect(
+            !isError(
+                "LOG: statement: CREATE OR REPLACE VIEW public.failed_authentication_0 AS SELECT *"
+                    + " FROM public.postgres_log_0 WHERE error_severity = 'FATAL';"))
         // Both come by the hundred where all is well.
         #expect(!isError("[WARNING]  (8) : Proxy read stopped (cumulated conns: FE: 12, BE: 0)."))
         #expect(

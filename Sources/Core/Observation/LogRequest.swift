@@ -112,6 +112,8 @@ package struct LogLine: Hashable, Sendable {
         if text.holds(" stopped (cumulated conns: ") { return false }
         // How HAProxy learns who does not lead.
         if text.holds(" is DOWN, reason: Layer7 wrong status, code: 503") { return false }
+        // At each promotion, Spilo recreates views whose definitions contain `'FATAL'`.
+        if text.hasPrefix("LOG"), text.holds("VIEW public.failed_authentication_") { return false }
         // `last_failed_attempt_at` is a name, in which Spilo's pg_auth_mon counts logins.
         let words = text.lowercased().split { !$0.isLetter && $0 != "_" }
         return words.contains { Self.alarms.contains($0) }
