@@ -37,7 +37,7 @@ struct PolicyCheckTests {
             ),
             (
                 "apply: { harmless: now }\nclusters: { crm: { windows: { deny: Fri } } }",
-                "the policy for crm has windows, but they have no effect, because no kind of step under"
+                "the policy for crm has windows, but they apply only to restore tests, because no kind of step under"
                     + " apply is marked window"
             ),
             (

@@ -35,6 +35,16 @@ struct SetupTests {
                 """)
     }
 
+    /// It was called "updates: turn on on node-1".
+    @Test("a step that turns something on must not double that word")
+    func doubledWord() {
+        #expect(
+            Words(.change, "updates", on: "node-1", "turn on").place
+                == "updates: turn on for node-1")
+        #expect(
+            Words(.change, "docker", on: "node-1", "install").place == "docker: install on node-1")
+    }
+
     @Test("a swarm member must be told why it gets no live-restore")
     func swarm() throws {
         var world = World.three()

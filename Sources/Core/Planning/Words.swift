@@ -22,6 +22,11 @@ struct Words: Hashable, Sendable {
     /// What to tell after `phrase`.
     var nodeToTell: NodeName? { isPlaced ? node : nil }
 
+    /// A phrase with its servers: `pull haproxy:3.0 on db-1`, but `updates: turn on for db-1`.
+    static func locate(_ phrase: String, on nodes: String) -> String {
+        "\(phrase) \(phrase.hasSuffix(" on") ? "for" : "on") \(nodes)"
+    }
+
     init(
         _ mark: Mark?, _ object: String, on node: NodeName? = nil, _ verb: String,
         detail: String? = nil

@@ -157,7 +157,9 @@ extension ProblemCode {
             """,
         remedy: """
             Run `matriarch plan` again. If the lists still differ, run `etcdctl member list` on each server and \
-            compare the results. A server whose list differs from all others may be compromised.
+            compare the results. A member that lists only itself was started as a separate cluster: see \
+            `matriarch explain etcd-member-in-another-cluster`. Otherwise, a server whose list differs from all \
+            others may be compromised.
             """)
 
     static let etcdMemberNameMismatch = Self(

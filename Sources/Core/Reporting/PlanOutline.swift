@@ -27,7 +27,7 @@ struct PlanOutline: Sendable {
             guard !nodes.isEmpty else { return phrase }
             let names = nodes.prefix(most).map(\.rawValue).joined(separator: ", ")
             let rest = nodes.count > most ? " and \(nodes.count - most) more" : ""
-            return "\(phrase) on \(names)\(rest)"
+            return Words.locate(phrase, on: names + rest)
         }
     }
 

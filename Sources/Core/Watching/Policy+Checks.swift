@@ -18,7 +18,7 @@ extension Policy {
                 // A cluster's entry may use the windows that it inherits.
                 if hasOwnWindows, !isTop || !all.contains(where: { $0.requires(.window) }) {
                     found.append(
-                        "\(subject) has windows, but they have no effect, because no kind of step under"
+                        "\(subject) has windows, but they apply only to restore tests, because no kind of step under"
                             + " apply is marked window")
                 }
                 continue

@@ -29,7 +29,9 @@ struct EtcdStage: Stage {
                 code: .etcdMemberListsDiffer, "etcd", seen: dispute,
                 expected: "the same member list on all etcd members",
                 remedy: "Run plan again. If the lists still differ, run etcdctl member list on each"
-                    + " server. A server whose list differs from all others may be compromised.")
+                    + " server. A member that lists only itself was started as a separate cluster: see"
+                    + " matriarch explain etcd-member-in-another-cluster. Otherwise, a server whose list"
+                    + " differs from all others may be compromised.")
         }
         let room = makeRoom()
         draft.prepared += room

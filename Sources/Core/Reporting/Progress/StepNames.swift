@@ -26,5 +26,7 @@ package struct StepNames: Sendable {
 
 extension Words {
     /// With its node, safe to show.
-    var place: String { (nodeToTell.map { "\(phrase) on \($0)" } ?? phrase).safeForTerminal }
+    var place: String {
+        (nodeToTell.map { Self.locate(phrase, on: $0.rawValue) } ?? phrase).safeForTerminal
+    }
 }
