@@ -122,6 +122,14 @@ class RoleTests(unittest.TestCase):
         self.assertNotIn("shop", self.look()["roles"])
         self.assertEqual(self.server.sql("shop", "select count(*) from kept"), "0")
 
+    def test_a_dropped_database_takes_its_groups_along_and_the_drop_can_be_repeated(self):
+        for _ in range(2):
+            self.server.prepare(SQL.with_name("drop-database.sql"))
+        seen = self.look()
+        self.assertNotIn("shop", seen["databases"])
+        self.assertEqual(self.server.sql("postgres", "select count(*) from pg_roles where rolname like '%:shop'"), "0")
+        self.assertIn("web", seen["roles"])
+
     def table(self, verb, name, text=""):
         program = (PARTS / "Backups/restored_table.sh").read_text(encoding="utf-8")
         program = program.replace("export PGHOST=", ": ")

@@ -84,6 +84,7 @@ struct FileTests {
         try expect(
             DropRole(name: "shop", defaultsIn: ["shop"]).statements(blueprint),
             equals: "drop-role.sql")
+        try expect(DropDatabase(name: "shop").statements(blueprint), equals: "drop-database.sql")
     }
 
     /// `Tests/Lab/test_superuser.py` runs it on a real PostgreSQL.
