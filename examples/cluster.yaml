@@ -88,6 +88,9 @@ secrets:
   # changes. By default it is derived from the superuser password (see docs/network.md). Rotating it
   # recreates every member.
   patroni:     { env: PATRONI_PASSWORD }
+  # Optional. The password of PgBouncer's database role. By default it is derived from the superuser
+  # password, so that rotating that password recreates every PgBouncer.
+  pooler:      { env: POOLER_PASSWORD }
   ca-key: { file: secrets/ca.key }                     # the private key for tls.ca
   mail-password: { env: MAIL_PASSWORD }
   backup-access-key: { env: BACKUP_ACCESS_KEY }
