@@ -147,7 +147,8 @@ package final class Concerns: Stage {
                 code: .componentFailing, .part, .critical, of: .container(address),
                 "\(address) \(trouble)",
                 remedy: (part as? any Component)?.isRefused(answer) == true
-                    ? "check its log: matriarch logs \(address.service)@\(address.node) --errors"
+                    ? "check its log: matriarch logs \(address.service)@\(address.node) --errors."
+                        + " After a timeout, check that \(address.node) can reach the leader"
                     : "check that \(address.node) can reach the members' ports")
         case let reading: tell(unseen: .container(address), reading?.reason)
         }

@@ -38,8 +38,8 @@ extension ProblemCode {
             `status` reports this as critical.
             """,
         remedy: """
-            Check that the component's server can reach the members' ports. If necessary, restart \
-            the component:
+            If PgBouncer refuses logins, its log has the reason. Otherwise, check that the component's \
+            server can reach the members' ports. If necessary, restart the component:
 
                 matriarch restart cluster.yaml haproxy@db-1
 

@@ -156,7 +156,7 @@ extension ProblemCode {
         "no-route-to-leader", "Clients cannot reach the leader", kinds: [.cluster],
         cause: """
             The leader is running, but every HAProxy is stopped or cannot reach it, or every PgBouncer is \
-            stopped or refuses logins.
+            stopped, cannot reach it or refuses logins.
             """,
         remedy: """
             Read the log with `matriarch logs cluster.yaml haproxy --errors`, or with `pooler` in place \

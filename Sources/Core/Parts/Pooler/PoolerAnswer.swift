@@ -125,7 +125,9 @@ struct PoolerAnswer: Equatable {
 
     /// The refusal, unless Matriarch's own login only waited in a queue for busy connections.
     var loginFailure: String? {
-        !isPaused && busy > 0 && refusal?.hasPrefix(Self.timeout) == true ? nil : refusal
+        // The login uses the port for writes, so a short queue of readers does not explain it.
+        let wasQueued = fullPool != nil || !isPaused && busy > 0 && busyLeaderSessions > 0
+        return wasQueued && refusal?.hasPrefix(Self.timeout) == true ? nil : refusal
     }
 
     static let timeout = "the login timed out"

@@ -112,13 +112,16 @@ extension Draft {
     /// PgBouncer's own count is subtracted.
     private func disconnectedClients(of name: MemberName) -> PostgresActivity.Clients? {
         guard var clients = situation.health[name].activity?.clients else { return nil }
-        guard name == situation.observed.leader, situation.desired.pooler?.longestWait != nil
+        // During a migration, PgBouncer's sessions may be on the source.
+        guard name == situation.observed.leader, situation.desired.pooler?.longestWait != nil,
+            situation.desired.migratedDatabase == nil
         else { return clients }
         for pooler in situation.observed.poolers.values {
             clients.sessions = max(clients.sessions, 0) - Int64(pooler.leaderSessions)
             clients.busy = max(clients.busy, 0) - Int64(pooler.busyLeaderSessions)
         }
         clients.busy = min(clients.busy, clients.sessions)
+        clients.listeners = min(clients.listeners, clients.sessions)
         return clients
     }
 
