@@ -17,6 +17,7 @@ extension Checks {
                 )
             }
             named.append(("postgres.databases.\(name).owner", view["owner"]))
+            locale(view["locale"])
         }
         let hasSupabase = desired.hasSupabase
         let replicas = root["postgres"]["replicationUser"]
@@ -155,5 +156,19 @@ extension Desired {
     func services(of role: Catalog.Role) -> [Service] {
         guard let secret = role.password else { return [] }
         return services.filter { $0.environment.secretNames.contains(secret) }
+    }
+}
+
+extension Checks {
+    /// Databases are created in UTF8, so any other locale would fail only during the apply.
+    fileprivate mutating func locale(_ view: View) {
+        guard let name = view.text, !["C", "POSIX"].contains(name) else { return }
+        let parts = name.prefix { $0 != "@" }.lowercased().split(separator: ".")
+        guard parts.count != 2 || parts[0].contains("-") || !["utf8", "utf-8"].contains(parts[1])
+        else { return }
+        warn(
+            view.mark,
+            "\(name) is not the name of a UTF-8 locale, and databases are created in UTF8",
+            hint: "use C, or a name such as C.UTF-8 or en_US.UTF-8")
     }
 }

@@ -40,7 +40,9 @@ extension Checks {
                 if name == "pg_cron", database != cron {
                     warn(
                         item.mark, "pg_cron can be created only in the database \(cron.shown)",
-                        hint: "run jobs in other databases with cron.schedule_in_database")
+                        hint:
+                            "remove it from the list, or the plan is blocked; run jobs in other databases with cron.schedule_in_database"
+                    )
                 } else if Self.needPreloading.contains(name), !loaded.contains(name) {
                     warn(
                         item.mark, "the extension \(name) does not work unless it is preloaded",
