@@ -10,7 +10,8 @@ struct PoolerPauseTests {
     private var hold: Hold { pause.hold(on: "db-1") }
 
     /// A PgBouncer that is paused where the file `paused` is, and a leader that runs since `leader`. Where the file
-    /// `busy` is, clients 7 and 9 have a transaction.
+    /// `busy` is, clients 7 and 9 have a transaction, and PAUSE exits with the status in that file: 124 for GNU's
+    /// `timeout`, or 143 for busybox's.
     init() throws {
         scratch = try Scratch()
         try scratch.write("1798113842.5\n", to: "leader")
@@ -30,7 +31,7 @@ struct PoolerPauseTests {
             for word; do
               echo "$word" >> asked
               case $word in
-                PAUSE) touch paused; [ ! -e busy ] || { echo Terminated >&2; exit 143; } ;;
+                PAUSE) touch paused; [ ! -e busy ] || { echo Terminated >&2; exit "$(cat busy)"; } ;;
                 RESUME) rm paused || exit ;;
                 'SHOW CLIENTS')
                   for id in 7 8 9; do
@@ -78,7 +79,7 @@ struct PoolerPauseTests {
     @Test(
         "where a transaction does not end, they go on, and it is told", arguments: Shell.different)
     func busy(shell: Shell) throws {
-        try scratch.write("", to: "busy")
+        try scratch.write("143", to: "busy")
         let failed = try shell.start(hold.command.script, path: scratch.path).end()
         #expect(failed.status == 1)
         #expect(failed.errors.hasPrefix("not all transactions ended within 3 s\n"))
@@ -89,7 +90,7 @@ struct PoolerPauseTests {
         "whoever has that transaction is ended where that is asked for, and nobody else",
         arguments: Shell.different)
     func force(shell: Shell) throws {
-        try scratch.write("", to: "busy")
+        try scratch.write("124", to: "busy")
         let held = try shell.start(
             pause.holdByForce(on: "db-1").command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
