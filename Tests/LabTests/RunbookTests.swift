@@ -14,14 +14,16 @@ extension LabTests {
                 if Page.acts(command) || !commands.contains(command) { commands.append(command) }
             }
             #expect(commands.count > 20)
+            let examples = [
+                "apt-get -y upgrade && reboot": "true", "db-": "node-", "MEMBER": "postgres-3",
+            ]
             for command in commands {
                 let verb = command.split(separator: " ")[1]
                 // Members are named as if this one led.
                 if ["rebuild", "recover"].contains(verb), try Lab.leader() != "postgres-1" {
                     try page.type("matriarch switchover cluster.yaml --to postgres-1")
                 }
-                try page.type(
-                    command, ["apt-get -y upgrade && reboot": "true", "db-": "node-"])
+                try page.type(command, examples)
             }
             try Matriarch.expectNoChanges(manifest)
         }

@@ -38,8 +38,11 @@ extension LabTests {
                 for i in $(seq 120); do sleep 600 | psql -U app postgres & done; wait'
                 """)
             try see("connections-exhausted", on: page, within: 60)
-            let commands = page.commands.filter { $0.contains("pg_stat_activity") }
-            #expect(commands.count == 2)
+            // Another problem's remedy also queries this view, but not by user.
+            let commands = page.commands.filter {
+                $0.contains("pg_stat_activity") && $0.contains("usename")
+            }
+            try #require(commands.count == 2)
             #expect(try page.type(commands[0]).contains("app"))
             try page.type(commands[1])
             try isHealthy(page)
