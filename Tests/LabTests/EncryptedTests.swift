@@ -244,7 +244,7 @@ extension LabTests {
                 status = try Matriarch.run("status", try manifest.write()).output
                 return status.ranges(of: /the certificate of node-. expired at/).count == 3
             }
-            #expect(status.contains("issue a new certificate: matriarch apply"), "\(status)")
+            #expect(status.contains("renew the certificate: matriarch renew"), "\(status)")
             print("measured: \(status)")
             let first = try Matriarch.run("apply", try manifest.write(), "--yes")
             #expect(first.text.contains("Done: 3 steps"), "\(first.text)")
