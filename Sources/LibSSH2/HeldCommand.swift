@@ -9,7 +9,7 @@ package struct HeldCommand: Sendable {
     /// once where this process itself had been stopped for that long.
     package func isAlive() async -> Bool { await connection.isRunning(id) }
 
-    /// Ends its input and waits for its end, for some seconds at most.
+    /// Sends the line `released`, ends the input, and waits a few seconds for the command to exit.
     package func release() async { await connection.release(id, limit: .seconds(5)) }
 }
 

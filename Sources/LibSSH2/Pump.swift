@@ -136,11 +136,13 @@ final class Pump {
     /// It wrote its first line and waits to be released.
     var isHeld: Bool { isCommand && !hasWholeInput && hearFirstLine == nil }
 
-    /// A held command may end: its input does. `report` hears when it has.
+    /// Ends the input of a held command, after a last line that is not empty. A lost connection also ends the
+    /// input, but without that line. `report` is called when the command has exited.
     func release(
         by deadline: ContinuousClock.Instant,
         _ report: @escaping (Result<CommandAnswer, ExecutionFailure>) -> Void
     ) {
+        input += "released\n".utf8
         hasWholeInput = true
         nextBeat = nil
         self.deadline = deadline

@@ -14,13 +14,15 @@ struct HoldTests {
 
     /// Notes what is done in `log`.
     private func start(
-        _ shell: Shell, take: String = ":", release: String = ":",
+        _ shell: Shell, take: String = ":", release: String = ":", whenAbandoned: String? = nil,
         limit: Duration = .seconds(60), patience: Duration = .seconds(60)
     ) throws -> Running {
         let log = "'\(scratch.path)/log'"
         let hold = Hold(
             "clients wait", on: "n-1", take: "echo it\necho taken >> \(log)\n\(take)",
-            release: "\(release)\necho released >> \(log)", limit: limit, patience: patience)
+            release: "\(release)\necho released >> \(log)",
+            whenAbandoned: whenAbandoned.map { ("echo abandoned >> \(log)\n\($0)", .seconds(3)) },
+            limit: limit, patience: patience)
         return try shell.start(hold.command.script)
     }
 
@@ -34,6 +36,20 @@ struct HoldTests {
         #expect(held.end().status == 0)
         #expect(held.output == "held\n")
         #expect(try log() == ["taken", "released"])
+    }
+
+    @Test(
+        "waits for the step's outcome only if the connection closes without a release",
+        arguments: Shell.different)
+    func abandoned(shell: Shell) throws {
+        let released = try start(shell, whenAbandoned: "exec sleep 600")
+        #expect(released.firstOutput() == "held\n")
+        #expect(released.release().status == 0)
+        #expect(try log() == ["taken", "released"])
+        let abandoned = try start(shell, whenAbandoned: "exec sleep 600")
+        #expect(abandoned.firstOutput() == "held\n")
+        #expect(abandoned.end().status == 0)
+        #expect(try log().dropFirst(2) == ["taken", "abandoned", "released"])
     }
 
     @Test("is let go when nobody is heard of any more", arguments: Shell.different)
@@ -99,5 +115,14 @@ struct HoldTests {
         #expect(held.firstOutput() == "held\n")
         #expect(held.end().status == 0)
         #expect(try log() == ["taken", "released"])
+    }
+}
+
+extension Running {
+    /// Releases a hold as `HeldCommand` does, and waits until its command has exited.
+    @discardableResult
+    func release() -> Outcome {
+        say(Data("released\n".utf8))
+        return end()
     }
 }

@@ -67,12 +67,12 @@ struct PoolerPauseTests {
 
     private var isPaused: Bool { FileManager.default.fileExists(atPath: "\(scratch.path)/paused") }
 
-    @Test("they wait until the input of the command ends", arguments: Shell.different)
+    @Test("clients wait until the hold is released", arguments: Shell.different)
     func waits(shell: Shell) throws {
         let held = try shell.start(hold.command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
         #expect(isPaused)
-        #expect(held.end().status == 0)
+        #expect(held.release().status == 0)
         #expect(!isPaused)
     }
 
@@ -95,7 +95,7 @@ struct PoolerPauseTests {
             pause.holdByForce(on: "db-1").command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
         #expect(try scratch.text("ended") == "KILL_CLIENT 7\nKILL_CLIENT 9\n")
-        #expect(held.end().status == 0)
+        #expect(held.release().status == 0)
         #expect(!isPaused)
     }
 
@@ -115,6 +115,38 @@ struct PoolerPauseTests {
         try until("they go on") { !isPaused }
     }
 
+    /// Clients were resumed on a leader that was about to stop, and their transactions failed.
+    @Test("after Matriarch is killed, clients wait for the new leader", arguments: Shell.different)
+    func killedAfterRequest(shell: Shell) throws {
+        var pause = pause
+        pause.gracePeriod = 0
+        let held = try shell.start(pause.hold(on: "db-1").command.script, path: scratch.path)
+        #expect(held.firstOutput() == "held\n")
+        try scratch.write("", to: "leader")
+        held.endInput()
+        let before = try scratch.text("asked").count
+        try until("the stopped leader has been probed many times") {
+            try scratch.text("asked").dropFirst(before).ranges(of: "SELECT").count >= 8
+        }
+        #expect(isPaused)
+        try scratch.write("1798113850.1\n", to: "leader")
+        #expect(held.wait().status == 0)
+        #expect(!isPaused)
+    }
+
+    @Test(
+        "after Matriarch is killed, clients resume if the leader outlasts the grace period",
+        arguments: Shell.different)
+    func killedBeforeRequest(shell: Shell) throws {
+        var pause = pause
+        (pause.gracePeriod, pause.longest) = (1, 3600)
+        let held = try shell.start(pause.hold(on: "db-1").command.script, path: scratch.path)
+        #expect(held.firstOutput() == "held\n")
+        held.endInput()
+        try until("clients resume") { !isPaused }
+        #expect(held.wait().status == 0)
+    }
+
     @Test("nobody has to wait where the leader cannot be asked", arguments: Shell.different)
     func unknown(shell: Shell) throws {
         try scratch.write("", to: "leader")
@@ -128,7 +160,7 @@ struct PoolerPauseTests {
         try scratch.write("", to: "stopped")
         let held = try shell.start(hold.command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
-        #expect(held.end().status == 0)
+        #expect(held.release().status == 0)
         #expect(try scratch.calls().allSatisfy { $0.hasPrefix("ps ") })
     }
 
@@ -149,7 +181,7 @@ struct PoolerPauseTests {
         #expect(seen.status == 0)
         // In hundredths of a second: two looks were in vain.
         #expect(try #require(Int(seen.output.dropLast())) >= 80)
-        held.end()
+        held.release()
     }
 
     /// Twenty logins a second delayed the promotion on a busy server.
@@ -171,7 +203,7 @@ struct PoolerPauseTests {
         #expect(logins <= ticks / 4 + 2)
         try scratch.write("1798113850.1\n", to: "leader")
         try until("clients resume") { !isPaused }
-        held.end()
+        held.release()
     }
 
     /// Clients were resumed while HAProxy still listed the old leader, and PgBouncer then refused their logins.
@@ -190,7 +222,7 @@ struct PoolerPauseTests {
         #expect(isPaused)
         try FileManager.default.removeItem(atPath: "\(scratch.path)/two-servers")
         try until("clients resume") { !isPaused }
-        held.end()
+        held.release()
     }
 
     @Test("no login to the leader may be cut off by their pause", arguments: Shell.different)
@@ -206,6 +238,6 @@ struct PoolerPauseTests {
         try until("pools may grow again") {
             (try? scratch.text("asked").contains("RELOAD")) == true
         }
-        held.end()
+        held.release()
     }
 }

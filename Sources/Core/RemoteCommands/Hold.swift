@@ -40,12 +40,20 @@ package struct Hold: Hashable, Sendable {
     ///   - take: lines for the shell. What they write is heard only where they fail.
     ///   - release: the same, to let go, which nobody may be there to hear. Run again where they fail, and also
     ///     where `take` did or was cut short, so they have to succeed where nothing is held.
+    ///   - whenAbandoned: a script that runs before `release` if the connection closes without a release, because
+    ///     Matriarch was killed. The step's action may still be in progress then. The script is stopped at its limit.
     ///   - limit: for taking it. The step's guards were read before, so it is short.
     package init(
         _ summary: String, on node: NodeName, take: String, release: String,
+        whenAbandoned: (script: String, limit: Duration)? = nil,
         limit: Duration = .seconds(5), patience: Duration = Self.patience
     ) {
         self.node = node
+        let abandoned = whenAbandoned.map {
+            "timeout \($0.limit.wholeSeconds) sh -c \(ShellWord.quoted($0.script)) > /dev/null 2>&1"
+        }
+        // A heartbeat is an empty line, and a release is any other line.
+        let readBeat = #"IFS= read -r beat || exit 3; [ -z "$beat" ]"#
         // Two processes, so that either lets go when the other is killed. The first takes and hears us.
         // The second goes on to its end whatever signal comes, and has no child that would keep the pipe
         // between them open.
@@ -60,8 +68,10 @@ package struct Hold: Hashable, Sendable {
               trap '' PIPE
               if timeout \(limit.wholeSeconds) sh -c \(ShellWord.quoted(take)) >&2; then
                 echo \(LockCommands.held) || :
-                while timeout \(patience.wholeSeconds) sh -c 'IFS= read -r beat' > /dev/null 2>&1 && \
-            echo; do :; done
+                while :; do
+                  timeout \(patience.wholeSeconds) sh -c '\(readBeat)' > /dev/null 2>&1
+                  case $? in 0) echo || break ;; 3) \(abandoned ?? ":"); break ;; *) break ;; esac
+                done
               else
                 case $? in 124 | 143) echo 'it took longer than \(limit.wholeSeconds) s' >&2 ;; esac
               fi

@@ -63,6 +63,8 @@ struct PoolerPause {
     var followsRoute = false
     /// The next leader may be much farther away than the present one.
     var spansRegions = false
+    /// For how many seconds after Matriarch was killed a switchover that it requested may still stop the leader.
+    var gracePeriod = 10
 
     /// In fifths of a second, for one look at its end.
     var look = 25
@@ -87,11 +89,29 @@ struct PoolerPause {
         var hold = Hold(
             Hold.ofClients, on: node, take: inside(take),
             release: inside(settle + resume),
+            whenAbandoned: followsRoute ? nil : (inside(awaitOutcome), .seconds(longest)),
             limit: limit + .seconds(spansRegions ? 6 : 0))
         hold.end = Hold.End(
             query: Query(Script(preluded: inside(lookForEnd), limit: .seconds(15))),
             longest: .seconds(longest))
         return hold
+    }
+
+    /// Shell functions that run in the container. `ask` prints the leader's start time.
+    ///
+    /// It logs in as PgBouncer does. By default, psql would try again without TLS during a switchover.
+    private var functions: String {
+        """
+        trusted=$(sed -n '/^server_tls_sslmode = verify-full/,$ s/^server_tls_ca_file = //p' \
+        \(PoolerText.folder)/write.ini 2> /dev/null)
+        [ -z "$trusted" ] || export PGSSLMODE=verify-full PGSSLROOTCERT="$trusted"
+        ask() {
+          timeout "$patience" psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
+        -U \(Pooler.role) -d "$1" -c '\(Self.leaderStart)' 2> /dev/null
+        }
+        clock() { read -r time _ < /proc/uptime; echo "${time%.*}${time#*.}"; }
+        isMine() { read -r whose 2> /dev/null < \(mark) && [ "$whose" = "$mine" ]; }
+        """
     }
 
     /// Goes on where not all transactions ended in time.
@@ -103,19 +123,9 @@ struct PoolerPause {
     /// A login takes eight round trips, so it gets three seconds unless the leader turns out to be near.
     ///
     /// After a timeout, the shell of busybox prints "Terminated", which is kept out of the error message.
-    ///
-    /// The leader is asked as PgBouncer itself does it: left alone, psql tries again without TLS during a switchover.
     private var pause: String {
         """
-        trusted=$(sed -n '/^server_tls_sslmode = verify-full/,$ s/^server_tls_ca_file = //p' \
-        \(PoolerText.folder)/write.ini 2> /dev/null)
-        [ -z "$trusted" ] || export PGSSLMODE=verify-full PGSSLROOTCERT="$trusted"
-        ask() {
-          timeout "$patience" psql -X -q -w -A -t -h \(ShellWord.quoted(leader.host)) -p \(leader.port) \
-        -U \(Pooler.role) -d "$1" -c '\(Self.leaderStart)' 2> /dev/null
-        }
-        clock() { read -r time _ < /proc/uptime; echo "${time%.*}${time#*.}"; }
-        isMine() { read -r whose 2> /dev/null < \(mark) && [ "$whose" = "$mine" ]; }
+        \(functions)
         patience=3 begun=$(clock)
         since=$(ask "$1") || { begun=$(clock); since=$(ask "$1"); }
         [ -n "$since" ] || { echo 'PgBouncer cannot reach the leader' >&2; exit 1; }
@@ -123,6 +133,7 @@ struct PoolerPause {
         [ $login -ge 25 ] || patience=\(spansRegions ? 3 : 1)
         \(followsRoute ? "since=$(cat \(PoolerRoute.current)); " : "")mine=$$-$(clock)
         rm -f \(mark).*
+        echo "$since" > \(over).since
         echo "$mine" > \(mark)
         for turn in $(seq $((10 * patience))); do
           \(console("SHOW POOLS", "-x -c 'SET default_pool_size = 1'")) | grep -q '^sv_login|[1-9]' || break
@@ -187,6 +198,24 @@ struct PoolerPause {
     /// If Matriarch is killed, the switch continues on the leader. Clients must not resume before its outcome.
     private var settle: String {
         followsRoute ? "\(isOver) || timeout 8 sh \(PoolerRoute.program) settle || :; " : ""
+    }
+
+    /// Keeps clients waiting after Matriarch was killed, because Patroni may already have the request.
+    ///
+    /// `watch` ends the pause when there is a new leader. If the old leader still responds after the grace period,
+    /// the request was never sent.
+    private var awaitOutcome: String {
+        """
+        \(functions)
+        read -r mine < \(mark) || exit
+        patience=3 begun=$(clock)
+        while isMine && [ ! -e \(over) ]; do
+          if [ $(($(clock) - begun)) -ge \(100 * gracePeriod) ]; then
+            [ "$(ask "$1")" != "$(cat \(over).since)" ] || break
+          fi
+          sleep 0.5
+        done
+        """
     }
 
     private var complain: String {
