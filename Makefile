@@ -62,14 +62,8 @@ test-optimised: test-deps ## Tests without a lab again, with more seeds, as the 
 check: lint unit ## The quick loop while you write: formatting, and the tests in debug
 
 .PHONY: drills
-drills: check fuzz-short ## What takes longer: all lab tests, faults, fuzzing, mutants, packages (hours)
-	MATRIARCH_FAULTS=all $(MAKE) lab-test
-	MATRIARCH_LAB_AGE=newest $(LAB_TESTS) 'LabTests.(MainJob|ThreeServer|MajorVersion|Upgrade)Tests'
-	scripts/with-lab Tests/Lab/published-images
-	$(if $(MINIO),$(MAKE) minio-test,@echo 'minio is not installed, so the backup drills on MinIO are skipped.')
-	$(MAKE) test-optimised
-	$(MAKE) mutate
-	$(MAKE) package-test
+drills: ## All long tests, continuing the last run on this commit (hours; PARTS='BackupTests mutate' runs only these)
+	@MINIO='$(MINIO)' scripts/drills $(PARTS)
 
 .PHONY: lint
 lint: test-deps ## Lint the formatting of Swift, and new shell and Python files
@@ -89,8 +83,8 @@ test-build: test-deps
 	$(LAB) deps
 
 .PHONY: lab-test
-lab-test: test-build ## All tests against the real lab (starts it, and ends what it started)
-	$(LAB_TESTS) LabTests
+lab-test: test-build ## Tests against the real lab, which it starts and stops (SUITE=BackupTests runs one suite)
+	$(LAB_TESTS) 'LabTests.$(SUITE)'
 
 .PHONY: minio-test
 minio-test: test-build ## The backup drills on MinIO, with TLS and Object Lock (MINIO=/path/to/minio)
