@@ -137,8 +137,11 @@ struct Validator {
         }
         // A key one level too high is as common as a misspelt one.
         let owner = object.keys.first { $0.shape.object?.key(entry.key) != nil }
+        // Manifest keys have no underscores, but a program's own settings do.
+        let settings = entry.key.contains("_") ? object.key("settings") : nil
         let hint =
-            Self.elsewhere["\(path).\(entry.key)"] ?? owner.map { "it belongs under \($0.name)" }
+            Self.elsewhere["\(path).\(entry.key)"]
+            ?? (owner ?? settings).map { "it belongs under \($0.name)" }
         add(entry.mark, found, hint: hint ?? "known keys: \(names.joined(separator: ", "))")
         return nil
     }

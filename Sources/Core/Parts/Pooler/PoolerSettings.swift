@@ -145,6 +145,12 @@ extension Checks {
                     hint: "allow at least 45 seconds, which is the longest that clients are held")
             }
         }
+        if desired.pooler?.longestWait == nil, view["whenBusy"].isPresent {
+            warn(
+                view["whenBusy"].keyMark,
+                "pooler.whenBusy has no effect, because clients are not held in session mode",
+                hint: "remove it, or use pool_mode: transaction")
+        }
         for (variable, value) in view["environment"].entries {
             guard let name = PoolerSettings.name(ofVariable: variable) else { continue }
             warn(

@@ -23,6 +23,12 @@ extension Checks {
         "pg_wait_sampling", "pgaudit", "pglogical", "timescaledb",
     ]
 
+    /// The names in SQL of extensions whose projects or packages are known by another name.
+    private static let namesInSQL = [
+        "pgvector": "vector", "pg_vector": "vector", "pgvectorscale": "vectorscale",
+        "timescale": "timescaledb", "uuid_ossp": "uuid-ossp",
+    ]
+
     mutating func extensions() {
         let (loaded, cron) = (desired.postgres.preloadedLibraries, desired.postgres.cronDatabase)
         let parameters = root["postgres"]["spiloConfiguration"]["postgresql"]["parameters"]
@@ -37,7 +43,11 @@ extension Checks {
         for (database, view) in root["postgres"]["databases"].entries {
             for item in view["extensions"].items {
                 guard let name = item.text else { continue }
-                if name == "pg_cron", database != cron {
+                if let meant = Self.namesInSQL[name] {
+                    warn(
+                        item.mark, "\(name) is not the extension's name in SQL",
+                        hint: "write \(meant) instead")
+                } else if name == "pg_cron", database != cron {
                     warn(
                         item.mark, "pg_cron can be created only in the database \(cron.shown)",
                         hint:
