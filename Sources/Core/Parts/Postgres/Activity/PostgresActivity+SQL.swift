@@ -165,7 +165,7 @@ extension PostgresActivity {
         'busy', count(*) FILTER (WHERE xact_start IS NOT NULL), \
         'listeners', count(*) FILTER (WHERE query ILIKE 'listen %')) FROM sessions \
         WHERE backend_type = 'client backend' AND pid <> pg_backend_pid() \
-        AND application_name NOT ILIKE 'patroni%' AND usename <> '\(Pooler.role)'), \
+        AND application_name NOT ILIKE 'patroni%' AND usename IS DISTINCT FROM '\(Pooler.role)'), \
         'archiving', (SELECT json_build_object('hangs', fails IS NOT TRUE \
         AND (current_setting('archive_command') <> '' \
         OR coalesce(current_setting('archive_library', true), '') <> ''), \
