@@ -14,6 +14,10 @@ struct LostEtcdDataTests {
                 true
             ),
             ("panic: tocommit(15) is out of range [lastIndex(0)]. Was the raft log lost?", true),
+            (
+                #"{"error":"error validating peerURLs {ClusterID:f0}: member count is unequal"}"#,
+                true
+            ),
             ("panic: tocommit(15) is out of range [lastIndex(9)]. Was the raft log lost?", false),
             (
                 #"{"level":"fatal","error":"listen tcp 0.0.0.0:2380: address already in use"}"#,

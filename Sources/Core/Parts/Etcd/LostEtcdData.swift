@@ -35,14 +35,16 @@ extension ObservedContainer {
     }
 
     /// Its first start left no log of its own (`bootstrapped`), or it joined as the one that it was and lacks all that
-    /// it had confirmed (`lastIndex(0)`).
+    /// it had confirmed (`lastIndex(0)`). A member that joined before other members were added or removed has an
+    /// outdated list of peers, which etcd validates only when it starts without data (`peerURLs`).
     func hasLostEtcd(on node: NodeName) -> Question<Bool> {
         Question(on: node, within: .seconds(10), read: { $0.starts(with: "gone".utf8) }) {
             """
             \(state == .running ? "timeout 5 docker wait \(try ShellWord.quote(id)) >/dev/null 2>&1\n" : "")\
             docker logs --tail 100 \(startedAt.map { "--since \($0) " } ?? "")\
             \(try ShellWord.quote(id)) 2>&1 |
-              grep -qE 'has already been bootstrapped|out of range .lastIndex.0.' && echo gone || :
+              grep -qE 'has already been bootstrapped|out of range .lastIndex.0.|error validating peerURLs' \
+              && echo gone || :
 
             """
         }
