@@ -14,6 +14,7 @@ DESTDIR ?=
 SEEDS  ?= 10000
 FIRST  ?= 1
 SEED   ?=
+SUITE  :=
 MINIO  ?= $(shell command -v minio)
 LAB    := Tests/Lab/lab
 SOURCES := Package.swift Sources Tests
