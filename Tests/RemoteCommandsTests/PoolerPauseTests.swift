@@ -60,7 +60,7 @@ struct PoolerPauseTests {
             done
             """)
         pause = PoolerPause(
-            port: 6432, project: Project(name: "shop", directory: "/opt/shop"),
+            port: 6432, project: Project(name: "shop", directory: scratch.path),
             leader: DatabaseEndpoint(host: "haproxy", port: 5000, readPort: 5001, name: "it's"),
             mark: "\(scratch.path)/pause", look: 2)
     }
@@ -120,6 +120,11 @@ struct PoolerPauseTests {
     func killedAfterRequest(shell: Shell) throws {
         var pause = pause
         pause.gracePeriod = 0
+        try scratch.write("", to: LockCommands.workFile)
+        func canNextApplyStart() throws -> Bool {
+            let file = "\(scratch.path)/\(LockCommands.workFile)"
+            return try Running(["/usr/bin/flock", "-n", file, "true"]).end().status == 0
+        }
         let held = try shell.start(pause.hold(on: "db-1").command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
         try scratch.write("", to: "leader")
@@ -128,10 +133,15 @@ struct PoolerPauseTests {
         try until("the stopped leader has been probed many times") {
             try scratch.text("asked").dropFirst(before).ranges(of: "SELECT").count >= 8
         }
+        try until("the hold delays the next apply") {
+            try scratch.text(LockCommands.workFile).contains(Hold.ofClients)
+        }
         #expect(isPaused)
+        #expect(try !canNextApplyStart())
         try scratch.write("1798113850.1\n", to: "leader")
         #expect(held.wait().status == 0)
         #expect(!isPaused)
+        try until("the next apply can start") { try canNextApplyStart() }
     }
 
     @Test(

@@ -2,7 +2,7 @@
 /// no jobs.
 ///
 /// It is a command that is being held, as the lock is: it takes, says so, and lets go once its input ends
-/// or nobody is heard of any more. So our crash and a lost connection let go, too.
+/// or nobody is heard of any more. A crash or a lost connection therefore releases it too, after `whenAbandoned`.
 package struct Hold: Hashable, Sendable {
     package var node: NodeName
     /// Its summary says what is so meanwhile: `clients wait at the pooler`.
@@ -40,8 +40,8 @@ package struct Hold: Hashable, Sendable {
     ///   - take: lines for the shell. What they write is heard only where they fail.
     ///   - release: the same, to let go, which nobody may be there to hear. Run again where they fail, and also
     ///     where `take` did or was cut short, so they have to succeed where nothing is held.
-    ///   - whenAbandoned: a script that runs before `release` if the connection closes without a release, because
-    ///     Matriarch was killed. The step's action may still be in progress then. The script is stopped at its limit.
+    ///   - whenAbandoned: a script that runs before `release` if the connection closes without a release, as it
+    ///     does when Matriarch is killed. The step's action may still be in progress. The script is stopped at its limit.
     ///   - limit: for taking it. The step's guards were read before, so it is short.
     package init(
         _ summary: String, on node: NodeName, take: String, release: String,
@@ -69,8 +69,9 @@ package struct Hold: Hashable, Sendable {
               if timeout \(limit.wholeSeconds) sh -c \(ShellWord.quoted(take)) >&2; then
                 echo \(LockCommands.held) || :
                 while :; do
-                  timeout \(patience.wholeSeconds) sh -c '\(readBeat)' > /dev/null 2>&1
-                  case $? in 0) echo || break ;; 3) \(abandoned ?? ":"); break ;; *) break ;; esac
+                  heard=0
+                  timeout \(patience.wholeSeconds) sh -c '\(readBeat)' > /dev/null 2>&1 || heard=$?
+                  case $heard in 0) echo || break ;; 3) \(abandoned ?? ":") || :; break ;; *) break ;; esac
                 done
               else
                 case $? in 124 | 143) echo 'it took longer than \(limit.wholeSeconds) s' >&2 ;; esac

@@ -71,6 +71,18 @@ package enum LockCommands {
         }
         """
 
+    /// Shell lines that keep the next apply from acquiring the lock until the script has exited.
+    static func delayingNextApply(in project: Project, summary: String) -> String {
+        let file = ShellWord.quoted("\(project.directory)/\(workFile)")
+        return """
+            if [ -w \(file) ]; then
+              exec 8>> \(file)
+              flock -s -n 8 && printf '%s %s\\n' $$ \(ShellWord.quoted(summary)) >&8 || :
+            fi
+
+            """
+    }
+
     /// Takes the lock or says at once who has it, then holds it for as long as lines arrive on its
     /// input.
     ///

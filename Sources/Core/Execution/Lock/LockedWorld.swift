@@ -47,7 +47,8 @@ struct LockedWorld: NodeShell, WebClient, NodeHolder {
         return try await web.send(request, limit: limit)
     }
 
-    /// What is held needs no share of the lock: it lets go long before a lost lock is free.
+    /// A hold needs no share of the lock, because it is released before a lost lock is free. One that outlasts a
+    /// closed connection takes its share then (`LockCommands.delayingNextApply`).
     func hold(
         _ command: Command, on node: NodeName, beat: Duration
     ) async throws(NoAnswer) -> NodeHold {

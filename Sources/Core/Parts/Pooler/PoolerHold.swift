@@ -86,10 +86,14 @@ struct PoolerPause {
     }
 
     private func hold(on node: NodeName, by take: String, within limit: Duration) -> Hold {
+        // Otherwise the release that follows could end a pause of the next apply.
+        let abandoned =
+            LockCommands.delayingNextApply(in: project, summary: Hold.ofClients)
+            + inside(awaitOutcome)
         var hold = Hold(
             Hold.ofClients, on: node, take: inside(take),
             release: inside(settle + resume),
-            whenAbandoned: followsRoute ? nil : (inside(awaitOutcome), .seconds(longest)),
+            whenAbandoned: followsRoute ? nil : (abandoned, .seconds(longest)),
             limit: limit + .seconds(spansRegions ? 6 : 0))
         hold.end = Hold.End(
             query: Query(Script(preluded: inside(lookForEnd), limit: .seconds(15))),
@@ -203,7 +207,7 @@ struct PoolerPause {
     /// Keeps clients waiting after Matriarch was killed, because Patroni may already have the request.
     ///
     /// `watch` ends the pause when there is a new leader. If the old leader still responds after the grace period,
-    /// the request was never sent.
+    /// the request was probably never sent.
     private var awaitOutcome: String {
         """
         \(functions)
