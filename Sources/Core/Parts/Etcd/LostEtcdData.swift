@@ -34,9 +34,11 @@ extension ObservedContainer {
             || state == .running && restartCount > 0 && hasStarted(within: .seconds(10), by: clock)
     }
 
-    /// Its first start left no log of its own (`bootstrapped`), or it joined as the one that it was and lacks all that
-    /// it had confirmed (`lastIndex(0)`). A member that joined before other members were added or removed has an
-    /// outdated list of peers, which etcd validates only when it starts without data (`peerURLs`).
+    /// Searches the member's log for the errors with which etcd fails when its data is missing:
+    ///
+    /// - `bootstrapped`: it tried to bootstrap again, although the cluster already knows it.
+    /// - `lastIndex(0)`: it rejoined without the log entries that it had acknowledged.
+    /// - `peerURLs`: its list of peers is outdated, which etcd validates only when it starts without data.
     func hasLostEtcd(on node: NodeName) -> Question<Bool> {
         Question(on: node, within: .seconds(10), read: { $0.starts(with: "gone".utf8) }) {
             """

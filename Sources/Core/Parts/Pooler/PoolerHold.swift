@@ -103,7 +103,7 @@ struct PoolerPause {
 
     /// Shell functions that run in the container. `ask` prints the leader's start time.
     ///
-    /// It logs in as PgBouncer does. By default, psql would try again without TLS during a switchover.
+    /// `ask` uses PgBouncer's TLS mode, because psql would otherwise retry without TLS during a switchover.
     private var functions: String {
         """
         trusted=$(sed -n '/^server_tls_sslmode = verify-full/,$ s/^server_tls_ca_file = //p' \
@@ -118,11 +118,11 @@ struct PoolerPause {
         """
     }
 
-    /// Goes on where not all transactions ended in time.
+    /// Pauses PgBouncer, and continues with the following script only if transactions are still open at the timeout.
     ///
-    /// PAUSE cuts off logins to the leader that are under way. PgBouncer then takes the leader for broken, and
-    /// refuses clients after the pause. So no pool may grow any more, until `watch` has the settings read again, and
-    /// it waits for the last login. A pause may also come late, after its end.
+    /// PAUSE aborts logins to the leader that are in progress. PgBouncer then considers the leader broken, and
+    /// refuses clients after the pause. The script therefore stops the pools from growing until `watch` reloads the
+    /// settings, and waits for the last login. A PAUSE that takes effect after the hold was released is undone.
     ///
     /// A login takes eight round trips, so it gets three seconds unless the leader turns out to be near.
     ///
