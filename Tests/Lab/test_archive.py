@@ -429,13 +429,15 @@ class ArchiveTests(ArchiveCase):
         self.assertEqual((state["leads"], state["archives"], state["store"], state["backups"]),
                          (True, True, "The store cannot be reached.", []))
         self.assertIsNone(json.loads(finished(member.start("look", PGUSER="nobody"))[1])["leads"])
-        # Also while it is tried again.
-        program = member.program("wal-g", f"echo INFO: >&2; touch {member.folder}/tries; sleep 2; exit 1")
-        again = member.start("push", str(member.data / "PG_VERSION"))
+        # The error is also reported during the next attempt, which lasts until the program is removed.
+        program = member.program("wal-g", f"""[ $1 = wal-push ] || exec {self.folder}/bin/wal-g "$@"
+            echo INFO: >&2; touch {member.folder}/tries
+            while [ -e "$0" ]; do sleep 0.05; done; exit 1""")
+        self.addCleanup(program.unlink, missing_ok=True)
+        member.sql("select txid_current()", "select pg_switch_wal()")
         while not (member.folder / "tries").exists():
             time.sleep(0.05)
         self.assertEqual(member.answer("look")["archiver"]["lastError"], "The store cannot be reached.")
-        finished(again)
         program.unlink()
         member.set(AWS_ENDPOINT=f"http://127.0.0.1:{self.store.port}")
         member.sql("select txid_current()", "select pg_switch_wal()")
