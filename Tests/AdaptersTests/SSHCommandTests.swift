@@ -1,5 +1,6 @@
 import Adapters
 @testable import Core
+import Foundation
 import TestSSHServer
 import TestProcesses
 import Testing
@@ -275,5 +276,21 @@ struct SSHCommandTests {
             return
         }
         await other.shutdown()
+    }
+
+    /// Without that line, a pooler's hold assumes that Matriarch was killed, and keeps clients waiting.
+    @Test("releasing a held command sends it the line `released` before its input ends")
+    func releaseLine() async throws {
+        let input = "\(server.place.path)/input"
+        let command = Command("hold", Script("echo held; cat > \(input)", limit: .seconds(30)))
+        guard case .held(let held) = try await nodes.hold(command, on: "one", beat: .seconds(10))
+        else {
+            Issue.record("the command was not held")
+            return
+        }
+        await held.release()
+        let lines = try String(contentsOfFile: input, encoding: .utf8).split(separator: "\n")
+        #expect(lines == ["released"])
+        await nodes.shutdown()
     }
 }
