@@ -166,6 +166,46 @@ extension LabTests {
             try DefaultCluster.apply(try Manifest("lab-default"))
         }
 
+        @Test("in session mode, a cutover and a rollback disconnect the pooler's clients")
+        func sessionMode() throws {
+            let manifest = try prepare(scale: 1).replacing(
+                "\npooler:\n", "\npooler:\n  settings: { pool_mode: session }\n")
+            defer { try? sourceServer("stop") }
+            try DefaultCluster.apply(manifest)
+            try DefaultCluster.command("migrate start", "--yes", "--accept", "replica-identity")
+            try waitForPoolers()
+            for command in ["cutover", "rollback"] {
+                try DefaultCluster.command("migrate verify")
+                let session = try readingSession()
+                try DefaultCluster.command("migrate \(command)", "--yes")
+                try waitForPoolers()
+                let isDisconnected =
+                    (try? Lab.until("the session has ended", within: 10) { !session.isRunning })
+                    != nil
+                session.terminate()
+                let outcome = session.wait()
+                #expect(isDisconnected, "\(command): \(outcome.text.suffix(200))")
+            }
+            try DefaultCluster.command("migrate verify")
+            try DefaultCluster.command("migrate finish", "--yes")
+            try DefaultCluster.apply(try Manifest("lab-default"))
+        }
+
+        /// A client of the pooler that repeats a query in one session, and exits when it is disconnected.
+        private func readingSession() throws -> Child {
+            let script = #"""
+                exec psql -XAtq -h 172.30.0.11 -p 6432 <<'SQL'
+                select 1;
+                \warn connected
+                \watch 0.2
+                SQL
+                """#
+            let session = try Child(
+                "sh", ["-c", script], environment: try DefaultCluster.login(of: "app"))
+            try Lab.until("the session has started") { session.errors.contains("connected") }
+            return session
+        }
+
         @Test("another Matriarch cluster is the source of a major upgrade")
         func otherCluster() throws {
             _ = try DefaultCluster.running()

@@ -47,6 +47,19 @@ struct PoolerSettingsTests {
         #expect(holds.count == (mode == "session" ? 0 : 1))
     }
 
+    @Test(
+        "close the sessions on the old side of a migration",
+        arguments: ["transaction", "session"], [false, true])
+    func fastClose(_ mode: String, isMigrating: Bool) throws {
+        var topology = try topology(["pool_mode": mode])
+        if isMigrating { topology.desired.components.add(Migration(source: "old")) }
+        let pooler = try #require(topology.desired.pooler)
+        let files = PoolerText(pooler: pooler, topology: topology, node: "node-1").files
+        let closing = files.filter { $0.content.reveal().contains("\nserver_fast_close = 1\n") }
+        let expected = ["pooler/write.ini", "pooler/read.ini"]
+        #expect(closing.map(\.path) == (mode == "session" && isMigrating ? expected : []))
+    }
+
     @Test("get access rules without host bits")
     func hostBits() throws {
         let desired = try topology([:]).desired

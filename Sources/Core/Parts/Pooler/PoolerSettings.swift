@@ -118,10 +118,12 @@ enum PoolerSettings {
 }
 
 extension Pooler {
+    var isInSessionMode: Bool { settings["pool_mode"] == "session" }
+
     /// For how many seconds clients can wait in a hold; `nil` in session mode, where a pause would have to wait until
     /// every session has ended.
     var longestWait: Double? {
-        guard settings["pool_mode"] != "session" else { return nil }
+        guard !isInSessionMode else { return nil }
         let limits = PoolerSettings.waitingLimits.compactMap { settings[$0].flatMap { Double($0) } }
         return limits.filter { $0 > 0 }.min() ?? .infinity
     }

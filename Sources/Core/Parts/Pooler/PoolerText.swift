@@ -92,6 +92,12 @@ struct PoolerText {
         return lines.isEmpty ? "" : "\n[users]\n" + lines.joined()
     }
 
+    /// A client in session mode would otherwise keep its connection to the fenced side of a migration, and read stale
+    /// rows there. It is off at other times, because a reload with new TLS settings would also disconnect every client.
+    private var fastClose: String {
+        route != nil && pooler.isInSessionMode ? "\nserver_fast_close = 1" : ""
+    }
+
     /// `application_name_add_host` is off because it gives each client its own name, which costs a round trip whenever
     /// a server connection gets another client.
     private func settings(for way: Way) -> String {
@@ -122,7 +128,7 @@ struct PoolerText {
             auth_query = SELECT uname, phash FROM \(Pooler.lookUp)($1) WHERE uname IS NOT NULL
 
             # With sessions, a hold would wait for their ends.
-            pool_mode = transaction
+            pool_mode = transaction\(fastClose)
             max_prepared_statements = 200
             max_client_conn = \(desired.haproxy?.maxConnections ?? 1000)
             # Two are for looking up passwords. Else the pools take connections from each other all the time.
