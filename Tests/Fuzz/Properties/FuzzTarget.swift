@@ -17,6 +17,7 @@ package struct FuzzTarget: Sendable {
     /// Every target, the most important first.
     package static let all = [
         FuzzTarget("manifest", ManifestPromises.check),
+        FuzzTarget("policy", PolicyPromises.check),
         FuzzTarget("probe", ProbePromises.check),
         FuzzTarget("docker", DockerPromises.check),
         FuzzTarget("patroni", PatroniPromises.check),

@@ -9,8 +9,14 @@ enum ManifestPromises {
             decoded == ManifestDecoder.decode(bytes, file: "m"), "two readings differ")
         try promise(
             decoded.hasErrors || !decoded.clusters.isEmpty, "neither a cluster nor an error")
+        try check(decoded.problems, in: bytes)
+        for desired in decoded.clusters { try plan(desired) }
+    }
+
+    /// Each problem has a position within the text, and is one printable line.
+    static func check(_ problems: [Problem], in bytes: [UInt8]) throws {
         let lines = TextLines(bytes)
-        for problem in decoded.problems {
+        for problem in problems {
             try promise(
                 lines.contain(line: problem.line, column: problem.column),
                 "a problem outside of the text: \(problem)")
@@ -18,7 +24,6 @@ enum ManifestPromises {
                 problem.description.isFitForPeople && !problem.description.contains("\n"),
                 "a problem with control characters: \(problem)")
         }
-        for desired in decoded.clusters { try plan(desired) }
     }
 
     /// Every one that a plan may need.
@@ -30,9 +35,10 @@ enum ManifestPromises {
     }
 
     private static func plan(_ desired: Desired) throws {
-        let secrets = Secrets(
-            Dictionary(
-                uniqueKeysWithValues: secretNames(desired).map { ($0, Secret(Self.secret)) }))
+        let values = secretNames(desired).map {
+            ($0, Secret($0 == TLS.secret ? authoritySecret : secret))
+        }
+        let secrets = Secrets(Dictionary(uniqueKeysWithValues: values))
         let nodes = desired.nodes.map(\.name)
         let empty = Dictionary(
             uniqueKeysWithValues: nodes.map { ($0, Reading.known(ObservedNode())) })
@@ -43,6 +49,9 @@ enum ManifestPromises {
 
     /// With what is hard to write down; and no part of a plan may show it.
     static let secret = "p\"a$s'{w}\\o: #r\nd"
+
+    /// The managed CA refuses a secret that is short, or that is also used for something else.
+    private static let authoritySecret = "9f3c71e05ab84d26c7f0193be5a86d42b07e19cf"
 
     private static func files(of node: NodeName, _ proposal: Look) throws {
         var paths: Set<String> = []
