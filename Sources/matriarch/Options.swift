@@ -127,7 +127,7 @@ struct WriteOptions: ParsableArguments {
         name: .customLong("no-write-pause"),
         help: """
             Skip steps that pause writes, and the steps that depend on them. A switchover, for \
-            example, pauses writes for a second or two. The plan lists the skipped steps.
+            example, pauses writes for a few seconds. The plan lists the skipped steps.
             """)
     var goOn = false
 }

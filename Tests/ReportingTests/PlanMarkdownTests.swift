@@ -25,7 +25,7 @@ struct PlanMarkdownTests {
             render(Scenario.rolling) == """
                 ### `shop` — Plan: 1 to add, 2 to change, 0 to remove · 1 switchover · write pause expected
 
-                A switchover pauses writes for a second or two.
+                A switchover pauses writes for a few seconds.
 
                 | | | on | what | why |
                 |---|---|---|---|---|

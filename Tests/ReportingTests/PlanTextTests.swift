@@ -24,7 +24,7 @@ struct PlanTextTests {
                   3  postgres-2: recreate on hil-1  (replica restart)
                   4  postgres-1: switch over to postgres-2  (write pause)
                   5  postgres-1: recreate on hil-1  (replica restart)
-                  A switchover pauses writes for a second or two.
+                  A switchover pauses writes for a few seconds.
 
                 Plan: 1 to add, 2 to change, 0 to remove · 1 switchover · write pause expected
 

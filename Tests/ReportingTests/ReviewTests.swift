@@ -21,7 +21,7 @@ struct ReviewTests {
         for text in formats(Scenario.rolling, warnings: [warning]) {
             #expect(text.contains("Manifest warnings"))
             #expect(text.contains("work_mem is wrong") || text.contains("`work_mem` is wrong"))
-            #expect(text.contains("A switchover pauses writes for a second or two."))
+            #expect(text.contains("A switchover pauses writes for a few seconds."))
         }
         for text in formats(Plan(cluster: "shop"), warnings: [warning]) {
             #expect(text.contains("is wrong"))

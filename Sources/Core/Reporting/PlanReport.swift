@@ -111,7 +111,7 @@ package struct PlanReport: Sendable {
                 ? nil : "Writes pause until the last change has arrived." + held
         }
         if outline.switchovers > 0 {
-            return "A switchover pauses writes for a second or two." + held
+            return "A switchover pauses writes for a few seconds." + held
                 + (hasOrigin ? " To postpone it: --no-write-pause." : "")
         }
         return outline.costs[.writePause] == nil

@@ -6,7 +6,7 @@ struct SwitchoverCommand: AsyncParsableCommand {
         commandName: "switchover",
         abstract: "Make another member the leader (primary).",
         discussion: """
-            Writes pause for a second or two. If the chosen member is lagging, is not streaming \
+            Writes pause for a few seconds. If the chosen member is lagging, is not streaming \
             or is not allowed to become the leader, the switchover is refused and the reason is \
             shown.
 
