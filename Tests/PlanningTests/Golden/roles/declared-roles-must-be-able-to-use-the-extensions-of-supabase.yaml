@@ -2,7 +2,7 @@
 applied:
   secrets: { jwt: { env: J }, authenticator: { env: U } }
   postgres: { roles: { app: {} }, databases: { crm: { owner: app } } }
-  supabase: { rest: { image: "postgrest/postgrest:v14.5", nodes: [node-1] } }
+  supabase: { rest: { image: "postgrest/postgrest:v14.5", nodes: [node-1], allowUnfilteredWrites: true } }
 seen:
   catalog:
     roles:
