@@ -147,12 +147,7 @@ extension Checks {
                     hint: "allow at least 45 seconds, which is the longest that clients are held")
             }
         }
-        if desired.pooler?.longestWait == nil, view["whenBusy"].isPresent {
-            warn(
-                view["whenBusy"].keyMark,
-                "pooler.whenBusy has no effect, because clients are not held in session mode",
-                hint: "remove it, or use pool_mode: transaction")
-        }
+        if desired.pooler?.isInSessionMode == true { sessionMode(view) }
         for (variable, value) in view["environment"].entries {
             guard let name = PoolerSettings.name(ofVariable: variable) else { continue }
             warn(
@@ -160,6 +155,22 @@ extension Checks {
                 "pooler.environment.\(variable) has no effect, because Matriarch writes PgBouncer's configuration",
                 hint: PoolerSettings.hint(forUnsupported: name)
                     ?? "set pooler.settings.\(name) instead")
+        }
+    }
+
+    private mutating func sessionMode(_ view: View) {
+        if view["whenBusy"].isPresent {
+            warn(
+                view["whenBusy"].keyMark,
+                "pooler.whenBusy has no effect, because clients are not held in session mode",
+                hint: "remove it, or use pool_mode: transaction")
+        }
+        let fastClose = view["settings"]["server_fast_close"]
+        if desired.migration != nil, fastClose.text == "0" {
+            warn(
+                fastClose.mark,
+                "pooler.settings.server_fast_close is 0, so clients in session mode keep reading stale rows after a cutover",
+                hint: "remove this setting for the duration of the migration")
         }
     }
 }

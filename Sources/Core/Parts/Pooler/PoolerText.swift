@@ -95,7 +95,8 @@ struct PoolerText {
     /// A client in session mode would otherwise keep its connection to the fenced side of a migration, and read stale
     /// rows there. It is off at other times, because a reload with new TLS settings would also disconnect every client.
     private var fastClose: String {
-        route != nil && pooler.isInSessionMode ? "\nserver_fast_close = 1" : ""
+        guard route != nil, pooler.isInSessionMode else { return "" }
+        return "\n\n# Ends the sessions on the old side of a migration.\nserver_fast_close = 1"
     }
 
     /// `application_name_add_host` is off because it gives each client its own name, which costs a round trip whenever
@@ -128,7 +129,7 @@ struct PoolerText {
             auth_query = SELECT uname, phash FROM \(Pooler.lookUp)($1) WHERE uname IS NOT NULL
 
             # With sessions, a hold would wait for their ends.
-            pool_mode = transaction\(fastClose)
+            pool_mode = transaction
             max_prepared_statements = 200
             max_client_conn = \(desired.haproxy?.maxConnections ?? 1000)
             # Two are for looking up passwords. Else the pools take connections from each other all the time.
@@ -139,7 +140,7 @@ struct PoolerText {
             # Above the longest hold, for those who wait meanwhile.
             client_login_timeout = \(wait)
             query_wait_timeout = \(2 * wait)
-            server_login_retry = 0.2
+            server_login_retry = 0.2\(fastClose)
 
             \(pooler.startupSettings)
             application_name_add_host = 0
