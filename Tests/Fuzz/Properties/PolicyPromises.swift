@@ -1,6 +1,6 @@
 @testable import Core
 
-/// Every text is a policy or has located problems, and the next window that a policy announces is open.
+/// Every text is a policy or has located problems, and the next window that a policy announces is the earliest one.
 enum PolicyPromises {
     /// 2027-01-15 at 08:00.
     private static let now: Int64 = 1_800_000_000
@@ -16,10 +16,21 @@ enum PolicyPromises {
         for warning in policy.ineffectiveSettings(at: now) {
             try promise(warning.isFitForPeople, "a warning with control characters: \(warning)")
         }
-        for terms in [policy.usual] + policy.clusters.values {
-            guard let next = terms.windows.nextOpening(from: now) else { continue }
+        let horizon = now + 8 * 86_400
+        let terms = [policy.usual] + policy.clusters.sorted { $0.key < $1.key }.map(\.value)
+        for windows in terms.prefix(3).map(\.windows) {
+            let announced = windows.nextOpening(from: now).flatMap { $0 < horizon ? $0 : nil }
+            let found = firstOpening(of: windows, before: horizon)
             try promise(
-                next >= now && terms.windows.isOpen(at: next), "the next window is not open")
+                announced == found,
+                "the next window is at \(found ?? -1), but \(announced ?? -1) is announced")
+        }
+    }
+
+    /// Tries every minute, where `nextOpening` tries only the edges of the spans.
+    private static func firstOpening(of windows: Windows, before horizon: Int64) -> Int64? {
+        stride(from: now, to: horizon, by: 60).first { moment in
+            Windows.margin.allSatisfy { windows.isOpen(at: moment + $0) }
         }
     }
 }
