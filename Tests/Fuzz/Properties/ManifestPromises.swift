@@ -51,7 +51,7 @@ enum ManifestPromises {
     static let secret = "p\"a$s'{w}\\o: #r\nd"
 
     /// The managed CA refuses a secret that is short, or that is also used for something else.
-    private static let authoritySecret = "9f3c71e05ab84d26c7f0193be5a86d42b07e19cf"
+    static let authoritySecret = "9f3c71e05ab84d26c7f0193be5a86d42b07e19cf"
 
     private static func files(of node: NodeName, _ proposal: Look) throws {
         var paths: Set<String> = []

@@ -30,7 +30,9 @@ enum PlanPromises {
         let markdown = PlanMarkdown.render([part])
         try promise(markdown.utf16.count <= 65_536, "the plan's Markdown is too long")
         for shown in [json, text, markdown, PlanHTML.render([part])] {
-            try promise(!shown.contains(ManifestPromises.secret), "a secret in a plan:\n\(shown)")
+            for secret in [ManifestPromises.secret, ManifestPromises.authoritySecret] {
+                try promise(!shown.contains(secret), "a secret in a plan:\n\(shown)")
+            }
         }
         return proposal
     }
