@@ -150,11 +150,12 @@ extension LabTests {
         private static let startSampling = """
             umask 077; : > /root/sampled
             nohup sh -c 'while [ -e /root/sampled ]; do
-                cat /proc/[0-9]*/cmdline 2> /dev/null | tr "\\0" " " >> /root/sampled
-                echo >> /root/sampled; sleep 0.2; done' > /dev/null 2>&1 < /dev/null &
+                grep -ahs "" /proc/[0-9]*/cmdline | tr "\\0" " " >> /root/sampled
+                sleep 0.2; done' > /dev/null 2>&1 < /dev/null &
             """
+        /// Prints each line once, because searching hundreds of megabytes of repeats would take half an hour.
         private static let stopSampling = """
-            [ ! -e /root/sampled ] || { mv /root/sampled /root/samples; cat /root/samples; }
+            [ ! -e /root/sampled ] || { mv /root/sampled /root/samples; LC_ALL=C sort -u /root/samples; }
             rm -f /root/sampled /root/samples
             """
 
