@@ -28,23 +28,35 @@ extension LabTests {
                 "do $$ begin for i in 1..96 loop execute format('create table t%s (id serial primary key,"
                     + " name citext); insert into t%1$s (name) select md5(g::text) from generate_series(1, 100) g',"
                     + " i); end loop; end $$")
-            if Images.isNewest { try removeColumnVersions(manifest) }
+            if Images.isNewest { try makeUpgradable(manifest) }
             return manifest
         }
 
         /// Debian's PostgreSQL 18 is an older release than its 17, and rejects the option `pg_attver` that 17 gives to
         /// every column. The rehearsal has to say so. Without the option, the data is as an earlier 17 would write it.
-        private func removeColumnVersions(_ manifest: Manifest) throws {
+        private func makeUpgradable(_ manifest: Manifest) throws {
             let rehearsal = try Matriarch.run(
                 "upgrade", try upgraded(manifest).write(), "--rehearse")
             guard rehearsal.status != 0 else { return }
             try #require(rehearsal.errors.contains("is an older release than"), "\(rehearsal.text)")
+            try removeColumnVersions()
+            try DefaultCluster.command("backup create")
+        }
+
+        private func removeColumnVersions() throws {
             for database in ["crm", "postgres", "template1"] {
                 try DefaultCluster.command(
                     "psql", "--database", database, "--", "-c",
                     "update pg_attribute set attoptions = null where attoptions is not null")
             }
-            try DefaultCluster.command("backup create")
+        }
+
+        /// The writers create a table, whose columns get the option `pg_attver` too.
+        private func withWriters(_ name: String, _ work: () throws -> Void) throws {
+            try DefaultCluster.withWriters(name) {
+                if Images.isNewest { try removeColumnVersions() }
+                try work()
+            }
         }
 
         private func upgraded(_ manifest: Manifest) throws -> Manifest {
@@ -115,7 +127,7 @@ extension LabTests {
         @Test("a power failure of the leader's server during pg_upgrade ends on the old version")
         func powerFailure() throws {
             let manifest = try upgraded(try cluster())
-            try DefaultCluster.withWriters("power failure during pg_upgrade") {
+            try withWriters("power failure during pg_upgrade") {
                 let isCuttingOver = Atomic(false)
                 let apply = try Matriarch.start([
                     "apply", try manifest.write(), "--yes", "--accept", Self.consent,
@@ -125,7 +137,10 @@ extension LabTests {
                     }
                 }
                 try Lab.until("pg_upgrade --check has run", within: 600) {
-                    isCuttingOver.load(ordering: .relaxed)
+                    isCuttingOver.load(ordering: .relaxed) || !apply.isRunning
+                }
+                guard apply.isRunning else {
+                    throw LabFailure("the apply ended too early: \(apply.wait().text)")
                 }
                 var victim: String?
                 try Lab.until("pg_upgrade restores the schema") {
@@ -162,7 +177,7 @@ extension LabTests {
                 ("update the extensions", 0.3), ("create after the upgrade", 0.5),
             ]
             let system = try sql("select system_identifier from pg_control_system()")
-            try DefaultCluster.withWriters("ten kills of an upgrade") {
+            try withWriters("ten kills of an upgrade") {
                 for moment in moments {
                     let process = Atomic<Int32>(0)
                     let apply = try Matriarch.start([
