@@ -11,6 +11,8 @@ extension LabTests {
         /// The look-alike of version 18 has another glibc.
         private static let consent =
             "major-upgrade,single-copy" + (Images.isNewest ? ",collation" : "")
+        /// Whether the rehearsal has refused the data because of the column option `pg_attver`.
+        private static let rejectsColumnVersions = Atomic(false)
 
         private func cluster() throws -> Manifest {
             var isNew = false
@@ -39,6 +41,7 @@ extension LabTests {
                 "upgrade", try upgraded(manifest).write(), "--rehearse")
             guard rehearsal.status != 0 else { return }
             try #require(rehearsal.errors.contains("is an older release than"), "\(rehearsal.text)")
+            Self.rejectsColumnVersions.store(true, ordering: .relaxed)
             try removeColumnVersions()
             try DefaultCluster.command("backup create")
         }
@@ -54,7 +57,9 @@ extension LabTests {
         /// The writers create a table, whose columns get the option `pg_attver` too.
         private func withWriters(_ name: String, _ work: () throws -> Void) throws {
             try DefaultCluster.withWriters(name) {
-                if Images.isNewest { try removeColumnVersions() }
+                if Self.rejectsColumnVersions.load(ordering: .relaxed) {
+                    try removeColumnVersions()
+                }
                 try work()
             }
         }
