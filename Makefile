@@ -93,7 +93,7 @@ minio-test: test-build ## The backup drills on MinIO, with TLS and Object Lock (
 	    $(LAB_TESTS) 'LabTests.(Backup|EveryFeature)Tests'
 
 .PHONY: faults
-faults: test-build ## Every fault on the lab, and the table of what became of each (an hour)
+faults: test-build ## Every fault on the lab, and the table of what became of each (70 minutes)
 	MATRIARCH_FAULTS=all $(LAB_TESTS) 'LabTests.(FaultTests|SecretsNowhereTests)'
 
 .PHONY: lab-up

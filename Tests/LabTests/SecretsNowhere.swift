@@ -153,7 +153,7 @@ extension LabTests {
                 grep -ahs "" /proc/[0-9]*/cmdline | tr "\\0" " " >> /root/sampled
                 sleep 0.2; done' > /dev/null 2>&1 < /dev/null &
             """
-        /// Prints each line once, because searching hundreds of megabytes of repeats would take half an hour.
+        /// Prints each line once, because the repeats add up to hundreds of megabytes, which are slow to search.
         private static let stopSampling = """
             [ ! -e /root/sampled ] || { mv /root/sampled /root/samples; LC_ALL=C sort -u /root/samples; }
             rm -f /root/sampled /root/samples
