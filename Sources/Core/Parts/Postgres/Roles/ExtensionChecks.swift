@@ -32,10 +32,21 @@ extension Checks {
     mutating func extensions() {
         let (loaded, cron) = (desired.postgres.preloadedLibraries, desired.postgres.cronDatabase)
         let parameters = root["postgres"]["spiloConfiguration"]["postgresql"]["parameters"]
-        let dropped = Spilo.preloadedLibraries.filter { !loaded.contains($0) }
-        if !dropped.isEmpty, parameters["shared_preload_libraries"].isPresent {
+        let list = parameters["shared_preload_libraries"]
+        if list.text?.split(separator: ",").contains(where: { $0.split(separator: " ").count > 1 })
+            == true
+        {
             warn(
-                parameters["shared_preload_libraries"].mark,
+                list.mark,
+                "shared_preload_libraries has names that are separated only by spaces, so PostgreSQL would not start",
+                hint: "put commas between the names")
+        }
+        // A YAML list has its own warning.
+        let listed = Set(list.items.compactMap(\.text))
+        let dropped = Spilo.preloadedLibraries.filter { !loaded.contains($0) }
+        if !dropped.isEmpty, list.isPresent {
+            warn(
+                list.mark,
                 "shared_preload_libraries replaces Spilo's list, so these libraries are not loaded: "
                     + dropped.joined(separator: ", "),
                 hint: "add them to the list, because Spilo's own setup uses some of them")
@@ -53,7 +64,9 @@ extension Checks {
                         hint:
                             "remove it from the list, or the plan is blocked; run jobs in other databases with cron.schedule_in_database"
                     )
-                } else if Self.needPreloading.contains(name), !loaded.contains(name) {
+                } else if Self.needPreloading.contains(name), !loaded.contains(name),
+                    !listed.contains(name)
+                {
                     warn(
                         item.mark, "the extension \(name) does not work unless it is preloaded",
                         hint: "add it to shared_preload_libraries (docs/extensions.md)")

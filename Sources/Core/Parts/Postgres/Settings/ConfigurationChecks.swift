@@ -38,10 +38,11 @@ extension Checks {
         for path in ["configuration", "spiloConfiguration"] {
             for (key, view) in root["postgres"][path].entries where !view.isNull {
                 if known["postgresql"]?[key] != nil || Parameter.isOne(key) {
-                    let place = Parameter.isOne(key) ? "postgresql.parameters" : "postgresql"
                     warn(
                         view.keyMark, "postgres.\(path).\(key) has no effect",
-                        hint: "move it to postgres.\(path).\(place)")
+                        hint: Parameter.isOne(key)
+                            ? hint(forMisplaced: key, in: path)
+                            : "move it to postgres.\(path).postgresql")
                 } else if path == "configuration", known[key] == nil {
                     let names = (known.object ?? [:]).keys.sorted()
                     warn(

@@ -4,26 +4,48 @@ import LibYAML
 extension Checks {
     mutating func parameters() {
         for key in ["configuration", "spiloConfiguration"] {
-            let all = root["postgres"][key]["postgresql"]["parameters"]
+            let section = root["postgres"][key]["postgresql"]
+            for (name, value) in section.entries where !value.isNull && Parameter.isOne(name) {
+                warn(
+                    value.keyMark, "postgres.\(key).postgresql.\(name) has no effect",
+                    hint: hint(forMisplaced: name, in: key))
+            }
             // With `null` somebody takes one out.
-            for (name, value) in all.entries where !value.isNull {
+            for (name, value) in section["parameters"].entries where !value.isNull {
                 idle(name, value, in: key)
                 misspelt(name, value.keyMark)
-                if let text = value.text { check(name, value, text, in: key) }
+                if let text = value.text {
+                    check(name, value, text, in: key)
+                } else if name.contains(".") || Parameter.isOne(name) {
+                    // Patroni would write Python's notation for it into postgresql.conf.
+                    warn(
+                        value.mark,
+                        "PostgreSQL does not accept a list or a mapping for \(name.shown)",
+                        hint: "write one string, with commas between the items")
+                }
             }
         }
     }
 
     private func place(_ key: String) -> String { "postgres.\(key).postgresql.parameters" }
 
+    /// Names the block in which the parameter takes effect, which is not always the block `key` that has it now.
+    func hint(forMisplaced name: String, in key: String) -> String {
+        if let shared = PatroniSettings.parameters[name] {
+            return shared == .null
+                ? "Patroni manages this parameter itself" : "move it to \(place("configuration"))"
+        }
+        return
+            "move it to \(place(PatroniSettings.local.contains(name) ? "spiloConfiguration" : key))"
+    }
+
     private mutating func idle(_ name: String, _ value: View, in key: String) {
         let isDynamic = key == "configuration"
         var reason = ""
-        var hint = "move it to \(place(isDynamic ? "spiloConfiguration" : "configuration"))"
+        var hint = self.hint(forMisplaced: name, in: key)
         var isError = false
         let shared = PatroniSettings.parameters[name]
         if shared == .null {
-            hint = "Patroni manages this parameter itself"
             // Members would be recreated for a local one.
             isError = isDynamic
         } else if !isDynamic, shared != nil {
