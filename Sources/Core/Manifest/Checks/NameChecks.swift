@@ -216,29 +216,14 @@ extension Checks {
                     hint: Suggestion.hint(name, known, kind: "services"))
             }
         }
-        guard let cycle = cycle() else { return }
+        let dependencies = Dictionary(
+            desired.services.map { ($0.name, $0.dependsOn) }, uniquingKeysWith: { a, _ in a })
+        guard
+            let cycle = firstCycle(
+                from: desired.services.map(\.name), edges: { dependencies[$0] ?? [] })
+        else { return }
         let mark = services.first { $0.path.hasSuffix(".\(cycle[0])") }?.view["dependsOn"].mark
         let words = cycle.map(\.rawValue).joined(separator: " → ")
         error(mark ?? root.mark, "services have a circular dependency: \(words)")
-    }
-
-    /// One circle of dependencies, its first service repeated at the end.
-    private func cycle() -> [ServiceName]? {
-        let earlier = Dictionary(
-            desired.services.map { ($0.name, $0.dependsOn) }, uniquingKeysWith: { a, _ in a })
-        // Services with nothing left before them fall away; what stays has a circle in it.
-        var left = earlier
-        while let free = left.first(where: { !$0.value.contains { left[$0] != nil } }) {
-            left[free.key] = nil
-        }
-        guard let start = desired.services.first(where: { left[$0.name] != nil })?.name else {
-            return nil
-        }
-        var path = [start]
-        while let next = left[path[path.count - 1]]?.first(where: { left[$0] != nil }) {
-            if let index = path.firstIndex(of: next) { return Array(path[index...]) + [next] }
-            path.append(next)
-        }
-        return nil
     }
 }

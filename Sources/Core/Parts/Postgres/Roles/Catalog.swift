@@ -118,7 +118,7 @@ extension Catalog {
                     "The database's LC_COLLATE and LC_CTYPE, such as C.UTF-8. It cannot be changed"
                         + " later. Default: the cluster's locale."),
                 Key(
-                    "extensions", .list(of: .text(.databaseName), atLeast: 0),
+                    "extensions", .list(of: .text(.extensionName), atLeast: 0),
                     "Extensions to create if they are missing. The image must include them."),
             ], hints: CatalogHints.database))
 
@@ -207,6 +207,11 @@ extension TextRule {
         expectation: "a role name of at most 63 characters: letters, digits and - _ . @",
         pattern: "^[A-Za-z_][A-Za-z0-9_.@-]*$", maximumLength: 63,
         accepts: { $0.isIdentifier(with: "-_.@") })
+
+    fileprivate static let extensionName = TextRule(
+        expectation: "an extension name of at most 63 letters, digits, hyphens and underscores",
+        pattern: databaseName.pattern, maximumLength: databaseName.maximumLength,
+        accepts: databaseName.accepts)
 
     static let locale = TextRule(
         expectation: "a locale such as C, C.UTF-8 or en_US.UTF-8",

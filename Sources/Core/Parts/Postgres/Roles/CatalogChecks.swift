@@ -64,6 +64,7 @@ extension Checks {
                 origins(of: name, role, view, coversClients: coversClients[role.from ?? []] == true)
             }
         }
+        circularMemberships()
         for (path, view) in named where view.text.map(dropped.contains) == true {
             error(
                 view.mark, "\(path) names \(view.text ?? ""), which the manifest drops",
@@ -75,6 +76,18 @@ extension Checks {
                 "the from and tls keys in postgres.roles generate more than 64 KiB of pg_hba rules",
                 hint: "give roles the same networks, or use firewall.clients")
         }
+    }
+
+    private mutating func circularMemberships() {
+        let (roles, view) = (desired.postgres.catalog.roles, root["postgres"]["roles"])
+        guard
+            let cycle = firstCycle(
+                from: roles.keys.sorted(), edges: { roles[$0]?.groups.sorted() ?? [] })
+        else { return }
+        warn(
+            view[cycle[0]]["memberOf"].mark,
+            "PostgreSQL refuses circular memberships: \(cycle.joined(separator: " → "))",
+            hint: "remove one of these memberships")
     }
 
     private mutating func shared(_ item: View, _ path: String) {
@@ -162,7 +175,8 @@ extension Desired {
 extension Checks {
     /// Databases are created in UTF8, so any other locale would fail only during the apply.
     fileprivate mutating func locale(_ view: View) {
-        guard let name = view.text, !["C", "POSIX"].contains(name) else { return }
+        guard let name = view.text, TextRule.locale.isMet(by: name), !["C", "POSIX"].contains(name)
+        else { return }
         let parts = name.prefix { $0 != "@" }.lowercased().split(separator: ".")
         guard parts.count != 2 || parts[0].contains("-") || !["utf8", "utf-8"].contains(parts[1])
         else { return }
