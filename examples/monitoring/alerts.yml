@@ -27,8 +27,8 @@ groups:
         annotations: &ConnectionsUsedUp
           summary: '{{ $labels.object }} has few or no free connections'
           description: >-
-            When all connections are in use, PostgreSQL refuses new clients. Run `matriarch status` for the
-            cause, and `matriarch explain connections` for the related problem codes.
+            When all connections are in use, new clients are refused or have to wait. Run `matriarch status`
+            for the cause, and `matriarch explain connections` for the related problem codes.
           runbook_url: 'docs/problems.md#kind-connections'
       - alert: ConnectionsUsedUp
         expr: max_over_time(matriarch_concern{kind="connections"}[2m]) == 2 and matriarch_concern{kind="connections"} > 0

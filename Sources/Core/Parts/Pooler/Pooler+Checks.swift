@@ -22,7 +22,7 @@ extension Checks {
         error(
             view["poolSize"].mark,
             "pooler.poolSize lets PgBouncer open \(size * pooler.processes) connections, but"
-                + " max_connections is \(allowed)",
+                + " max_connections is \(allowed), of which \(Pooler.spare) are kept for other clients",
             expected: "a poolSize of at most \(max(most, 1))",
             hint:
                 "after a switchover, one member may receive all of these connections and will"
@@ -49,7 +49,7 @@ extension Checks {
         warn(
             pooler.poolSize == nil ? view.keyMark : view["poolSize"].mark,
             "PgBouncer can open \(total) connections to \(count) databases, but max_connections"
-                + " is \(allowed)",
+                + " is \(allowed), of which \(Pooler.spare) are kept for other clients",
             hint: (most > 0 ? "lower pooler.poolSize to \(most), or " : "")
                 + "raise max_connections to \(total + Pooler.spare)")
     }

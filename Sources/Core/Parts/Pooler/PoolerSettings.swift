@@ -40,8 +40,14 @@ enum PoolerSettings {
     private static let managed = [
         ("default_pool_size", "set pooler.poolSize instead"),
         ("max_db_connections", "set pooler.poolSize instead"),
-        ("reserve_pool_", "set pooler.poolSize instead"),
-        ("listen_", "set pooler.ports instead"),
+        ("reserve_pool_", "there is no reserve pool. If clients wait, raise pooler.poolSize"),
+        ("listen_port", "set pooler.ports instead"),
+        ("listen_addr", "to restrict who can connect, use firewall.clients"),
+        ("listen_backlog", "PgBouncer cannot reload this setting, so remove it"),
+        (
+            "transaction_timeout",
+            "use query_timeout, or PostgreSQL 17's parameter transaction_timeout"
+        ),
         ("auth_", "PgBouncer looks up the passwords of postgres.roles in the database"),
         ("client_tls_", "the tls block manages it"), ("server_tls_", "the tls block manages it"),
     ]
@@ -98,7 +104,7 @@ enum PoolerSettings {
                 && (text == "0" || !text.hasPrefix("0"))
         }
         switch known[name] {
-        case .count: return isNumber(text) ? nil : "a whole number"
+        case .count: return isNumber(text) ? nil : "a whole number from 0 to \(Int32.max)"
         case .seconds:
             let parts = text.split(separator: ".", omittingEmptySubsequences: false)
             let isFraction = parts.count == 2 && parts[1].utf8.allSatisfy(\.isDigit)
@@ -131,6 +137,7 @@ extension Pooler {
 
 extension Checks {
     mutating func poolerSettings(_ view: View) {
+        let isInSessionMode = desired.pooler?.isInSessionMode == true
         for (name, value) in view["settings"].entries {
             let path = "pooler.settings".appending(name)
             if let hint = PoolerSettings.hint(forUnsupported: name) {
@@ -139,7 +146,11 @@ extension Checks {
                 let expected = PoolerSettings.expected(of: name, not: text)
             {
                 error(value.mark, "\(path) is \(text.shown)", expected: expected)
-            } else if PoolerSettings.waitingLimits.contains(name),
+            } else if name == "max_client_conn", value.text == "0" {
+                warn(
+                    value.mark, "\(path) is 0, so PgBouncer accepts no clients",
+                    hint: "set the number of clients that PgBouncer should accept")
+            } else if PoolerSettings.waitingLimits.contains(name), !isInSessionMode,
                 let seconds = value.text.flatMap({ Double($0) }), 0 < seconds, seconds < 45
             {
                 warn(
@@ -147,7 +158,7 @@ extension Checks {
                     hint: "allow at least 45 seconds, which is the longest that clients are held")
             }
         }
-        if desired.pooler?.isInSessionMode == true { sessionMode(view) }
+        if isInSessionMode { sessionMode(view) }
         for (variable, value) in view["environment"].entries {
             guard let name = PoolerSettings.name(ofVariable: variable) else { continue }
             warn(
