@@ -136,7 +136,7 @@ class Team:
     def policy(self, is_open):
         """The page's, with a window that is always or never there, and quicker."""
         text = block("apiVersion")[0].replace("Mon-Fri 02:00-04:00", "Mon-Sun")
-        text = text.replace("2026-12-24..2027-01-02", "2001-01-01" if is_open else "Mon-Sun")
+        text = text.replace("2027-12-24..2028-01-02", "2099-01-01" if is_open else "Mon-Sun")
         (self.work / "policy.yaml").write_text(text + "\nevery: 10s\n")
 
     def approve(self, start, key="id_ed25519"):

@@ -49,6 +49,15 @@ struct PolicyCheckTests {
                 "apply: { repair: now }\nwindows: { allow: Sun }\nclusters: { crm: { apply: { harmless: window } } }",
                 ""
             ),
+            (
+                "apply: { harmless: window }\nwindows: { deny: [2025-12-24..2026-01-02, '2027-01-03 22:00-02:00'] }"
+                    + "\nclusters: { crm: { apply: { repair: now } } }",
+                "the period 2025-12-24..2026-01-02 is in the past, so check its year or remove it"
+            ),
+            (
+                "apply: { harmless: window }\nwindows: { allow: [Sat, 2026-01-01] }",
+                "the period 2026-01-01 is in the past, so check its year or remove it"
+            ),
         ])
     func ineffective(terms: String, expected: String) throws {
         #expect(

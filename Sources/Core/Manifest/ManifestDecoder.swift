@@ -91,8 +91,12 @@ package enum ManifestDecoder {
             Suggestion.nearest(to: kind, in: ["Cluster"]) == nil
         {
             let mark = root["kind"].mark
+            let hint =
+                kind == "Policy"
+                ? "to check a policy, run matriarch plan MANIFEST --policy FILE" : nil
             return (
-                desired, [Problem(file, mark, "kind is \(kind.shown)", expected: "Cluster")]
+                desired,
+                [Problem(file, mark, "kind is \(kind.shown)", expected: "Cluster", hint: hint)]
             )
         }
         if root.isMapping, !root["apiVersion"].isPresent, !root["kind"].isPresent {

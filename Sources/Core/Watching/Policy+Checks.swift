@@ -35,6 +35,9 @@ extension Policy {
                         + " marked window never run")
             }
         }
+        for text in Set(all.flatMap { $0.windows.obsoleteSpans(at: local).map(\.text) }).sorted() {
+            found.append("the period \(text) is in the past, so check its year or remove it")
+        }
         return found
     }
 }

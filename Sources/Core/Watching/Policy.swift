@@ -150,7 +150,7 @@ extension Policy {
         let span = Shape.text(
             TextRule(
                 expectation:
-                    "days, hours or both, such as Mon-Fri 02:00-04:00 or 2026-12-24..2027-01-02",
+                    "days, hours or both, such as Mon-Fri 02:00-04:00 or 2027-12-24..2028-01-02",
                 maximumLength: 100, accepts: { Windows.Span($0) != nil }))
         let spans = Shape.choice([span, .list(of: span, atLeast: 1)])
         let answers = ObjectShape(keys: Kind.allCases.map { Key($0.rawValue, answer) })

@@ -35,6 +35,12 @@ struct Windows: Sendable {
             ? "The window is open now." : "The next window opens on \(Self.text(of: next))."
     }
 
+    /// The periods that have ended and can be removed. Removing every allowed period would open the window for good.
+    func obsoleteSpans(at local: Int64) -> [Span] {
+        let hasFuture = allow.contains { !$0.hasEnded(at: local) }
+        return ((hasFuture ? allow : []) + deny).filter { $0.hasEnded(at: local) }
+    }
+
     /// `2027-01-05 at 02:00`
     static func text(of local: Int64) -> String {
         Moments.text(of: local).prefix(16).split(separator: "T").joined(separator: " at ")
@@ -54,6 +60,11 @@ struct Windows: Sendable {
         private var days: ClosedRange<Int64>?
         /// After the beginning of such a day. Over midnight it ends on the next one.
         fileprivate var minutes: Range<Int64> = 0..<1440
+
+        /// Whether it has dates, and all of them have passed.
+        fileprivate func hasEnded(at local: Int64) -> Bool {
+            days.map { $0.upperBound * 1440 + minutes.upperBound <= local / 60 } ?? false
+        }
 
         func has(_ local: Int64) -> Bool {
             [0, 1].contains { (back: Int64) in

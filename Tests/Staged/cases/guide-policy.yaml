@@ -16,7 +16,7 @@ policy.yaml:
   kind: Policy
   approvers: approvers
   timeZone: Europe/Berlin
-  windows: { allow: "Mon-Fri 02:00-04:00", deny: 2026-12-24..2027-01-02 }
+  windows: { allow: "Mon-Fri 02:00-04:00", deny: 2027-12-24..2028-01-02 }
   apply: { repair: now, harmless: now, replicaRestart: window, writePause: [approval, window] }
 world: { applied: before.yaml, docker: { registry: { "ghcr.io/zalando/spilo-17:4.0-p3": new } } }
 run: matriarch plan cluster.yaml --policy policy.yaml

@@ -1,0 +1,2 @@
+apiVersion: matriarch/v1
+kind: Policy
