@@ -119,7 +119,8 @@ extension ProblemCode {
             """)
 
     static let customCertificateExpiring = Self(
-        "custom-certificate-expiring", "A certificate that you installed is about to expire",
+        "custom-certificate-expiring",
+        "A certificate that you installed has expired or is about to expire",
         kinds: [.certificate],
         cause: """
             The manifest has no `tls`, and PostgreSQL uses a certificate that you provided. This \
