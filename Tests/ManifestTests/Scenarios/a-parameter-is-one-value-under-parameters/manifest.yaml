@@ -19,7 +19,7 @@ postgres:
   database: orders
   replicas: 2
   configuration:
-    postgresql: { work_mem: 4MB, shared_buffers: 1GB, port: 5433, use_slots: true }
+    postgresql: { work_mem: 4MB, shared_buffers: 1GB, port: 5433, use_slots: true, SHARED_BUFFERS: 1GB }
   spiloConfiguration:
     postgresql:
       parameters: { shared_preload_libraries: [pg_cron, pgaudit] }

@@ -2,16 +2,19 @@ import LibYAML
 
 extension Postgres {
     /// The only database in which pg_cron can be created.
-    var cronDatabase: String { declared("cron.database_name") ?? "postgres" }
+    var cronDatabase: String { declared("cron.database_name")?.string ?? "postgres" }
 
+    /// The libraries that the manifest names, even in a notation that `validate` warns about.
     var preloadedLibraries: [String] {
-        declared("shared_preload_libraries")?.split { ", \"'".contains($0) }
+        let value = declared("shared_preload_libraries")
+        let text = value?.string ?? value?.array?.compactMap(\.string).joined(separator: ",")
+        return text?.split { ", \"'".contains($0) }
             .map { String($0.trimmingPrefix("$libdir/")) } ?? Spilo.preloadedLibraries
     }
 
-    private func declared(_ parameter: String) -> String? {
+    private func declared(_ parameter: String) -> JSONValue? {
         [spiloConfiguration, configuration].lazy
-            .compactMap { $0["postgresql"]?["parameters"]?[parameter]?.string }.first
+            .compactMap { $0["postgresql"]?["parameters"]?[parameter] }.first { $0 != .null }
     }
 }
 
@@ -41,8 +44,6 @@ extension Checks {
                 "shared_preload_libraries has names that are separated only by spaces, so PostgreSQL would not start",
                 hint: "put commas between the names")
         }
-        // A YAML list has its own warning.
-        let listed = Set(list.items.compactMap(\.text))
         let dropped = Spilo.preloadedLibraries.filter { !loaded.contains($0) }
         if !dropped.isEmpty, list.isPresent {
             warn(
@@ -64,9 +65,7 @@ extension Checks {
                         hint:
                             "remove it from the list, or the plan is blocked; run jobs in other databases with cron.schedule_in_database"
                     )
-                } else if Self.needPreloading.contains(name), !loaded.contains(name),
-                    !listed.contains(name)
-                {
+                } else if Self.needPreloading.contains(name), !loaded.contains(name) {
                     warn(
                         item.mark, "the extension \(name) does not work unless it is preloaded",
                         hint: "add it to shared_preload_libraries (docs/extensions.md)")

@@ -36,13 +36,19 @@ extension Checks {
     mutating func misspeltSettings() {
         let known = PatroniSettings.standard
         for path in ["configuration", "spiloConfiguration"] {
-            for (key, view) in root["postgres"][path].entries where !view.isNull {
-                if known["postgresql"]?[key] != nil || Parameter.isOne(key) {
+            let block = root["postgres"][path]
+            for (prefix, level) in [("", block), ("postgresql.", block["postgresql"])] {
+                for (key, view) in level.entries where !view.isNull && Parameter.isOne(key) {
+                    warn(
+                        view.keyMark, "postgres.\(path).\(prefix)\(key) has no effect",
+                        hint: hint(forMisplaced: key, in: path))
+                }
+            }
+            for (key, view) in block.entries where !view.isNull && !Parameter.isOne(key) {
+                if known["postgresql"]?[key] != nil {
                     warn(
                         view.keyMark, "postgres.\(path).\(key) has no effect",
-                        hint: Parameter.isOne(key)
-                            ? hint(forMisplaced: key, in: path)
-                            : "move it to postgres.\(path).postgresql")
+                        hint: "move it to postgres.\(path).postgresql")
                 } else if path == "configuration", known[key] == nil {
                     let names = (known.object ?? [:]).keys.sorted()
                     warn(

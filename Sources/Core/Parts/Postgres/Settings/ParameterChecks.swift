@@ -5,11 +5,6 @@ extension Checks {
     mutating func parameters() {
         for key in ["configuration", "spiloConfiguration"] {
             let section = root["postgres"][key]["postgresql"]
-            for (name, value) in section.entries where !value.isNull && Parameter.isOne(name) {
-                warn(
-                    value.keyMark, "postgres.\(key).postgresql.\(name) has no effect",
-                    hint: hint(forMisplaced: name, in: key))
-            }
             // With `null` somebody takes one out.
             for (name, value) in section["parameters"].entries where !value.isNull {
                 idle(name, value, in: key)
@@ -31,6 +26,7 @@ extension Checks {
 
     /// Names the block in which the parameter takes effect, which is not always the block `key` that has it now.
     func hint(forMisplaced name: String, in key: String) -> String {
+        let name = name.lowercased()
         if let shared = PatroniSettings.parameters[name] {
             return shared == .null
                 ? "Patroni manages this parameter itself" : "move it to \(place("configuration"))"
