@@ -33,6 +33,19 @@ struct PoolerAnswerTests {
         #expect(try PoolerAnswer((Self.process(paused: "yes") + Self.process()).bytes).isPaused)
     }
 
+    @Test("names the role and the database whose clients have waited longest")
+    func fullPool() throws {
+        let writers = Self.process(waiting: 1, longest: 11)
+        let readers = Self.process(waiting: 1, longest: 14).replacing("shop|app", with: "wiki|web")
+        for text in [writers + readers, readers + writers] {
+            let answer = try PoolerAnswer(text.bytes)
+            #expect(
+                answer.fullPool
+                    == "has a full pool: 4 connections in use, and 2 clients waiting for up to 14 s (role web, database wiki)"
+            )
+        }
+    }
+
     @Test("counts the applications' sessions on the leader, without readers and password lookups")
     func leaderSessions() throws {
         let text = Self.process().replacing("shop|pgbouncer", with: "shop|\(Pooler.role)")

@@ -99,7 +99,7 @@ extension ProblemCode {
         remedy: """
             List what the connections are doing, and end or speed up those statements:
 
-                matriarch psql cluster.yaml -- -c 'SELECT pid, state, wait_event, xact_start, query FROM pg_stat_activity'
+                matriarch psql cluster.yaml -- -c 'SELECT pid, usename, datname, state, wait_event, xact_start, query FROM pg_stat_activity'
 
             If the load is normal, raise `pooler.poolSize` and `max_connections` (docs/applications.md). If only one \
             role waits, raise its `connectionLimit`, or `max_user_connections` in `pooler.settings`.

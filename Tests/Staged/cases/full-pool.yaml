@@ -18,3 +18,14 @@ cluster.yaml: { pooler: { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [a, b] }
 world: { applied: cluster.yaml, docker: { pooler: { active: 16, waiting: 3, longest: 0 } } }
 run: matriarch status cluster.yaml
 has: shop is healthy
+---
+right: The report names the role and the database, and its remedy fits PgBouncer's settings.
+cluster.yaml:
+  pooler:
+    { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [a, b], settings: { pool_mode: session, max_user_connections: 4 } }
+world: { applied: cluster.yaml, docker: { pooler: { active: 4, waiting: 1, longest: 14 } } }
+run: matriarch status cluster.yaml
+has:
+  - role web, database shop
+  - close idle clients, each of which keeps a connection in session mode, or raise pooler.poolSize, max_user_connections or
+lacks: slow queries

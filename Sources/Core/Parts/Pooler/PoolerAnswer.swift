@@ -7,6 +7,9 @@ struct PoolerAnswer: Equatable {
     var servers = 0
     /// How long the first client in a queue has waited, in seconds.
     var longest = 0
+    /// The role and the database of that queue.
+    var waitingRole: String?
+    var waitingDatabase: String?
     /// How many server connections are in use in the databases that have a queue.
     var busy = 0
     /// The connections to the leader that serve applications, and how many of them are in use.
@@ -41,7 +44,11 @@ struct PoolerAnswer: Equatable {
                     version = fields[0].split(separator: " ").last.map(String.init) ?? ""
                     processes += 1
                 case "database" where fields[0] != "pgbouncer" && fields.count == header.count:
-                    let (queued, counted, active) = (waiting, servers, add(header, fields))
+                    let (queued, counted, waited) = (waiting, servers, longest)
+                    let active = add(header, fields)
+                    if longest > waited, let role = fields.dropFirst().first {
+                        (waitingRole, waitingDatabase) = (String(role), String(fields[0]))
+                    }
                     if processes == 1, fields.dropFirst().first != Pooler.role[...] {
                         leaderSessions += servers - counted
                         busyLeaderSessions += active
@@ -93,6 +100,8 @@ struct PoolerAnswer: Equatable {
         self.version = version
         (clients, waiting) = (number("clients"), number("waiting"))
         (servers, longest) = (number("servers"), number("longest_wait_seconds"))
+        waitingRole = json["waiting_role"]?.string
+        waitingDatabase = json["waiting_database"]?.string
         busy = number("busy_servers")
         leaderSessions = min(max(number("leader_sessions"), 0), 1_000_000)
         busyLeaderSessions = min(max(number("busy_leader_sessions"), 0), 1_000_000)
@@ -107,6 +116,8 @@ struct PoolerAnswer: Equatable {
             "version": .string(version), "clients": .int(Int64(clients)),
             "waiting": .int(Int64(waiting)), "servers": .int(Int64(servers)),
             "longest_wait_seconds": .int(Int64(longest)), "is_paused": .bool(isPaused),
+            "waiting_role": waitingRole.map { .string($0) },
+            "waiting_database": waitingDatabase.map { .string($0) },
             "busy_servers": busy > 0 ? .int(Int64(busy)) : nil,
             "leader_sessions": leaderSessions > 0 ? .int(Int64(leaderSessions)) : nil,
             "busy_leader_sessions": busyLeaderSessions > 0 ? .int(Int64(busyLeaderSessions)) : nil,
@@ -120,7 +131,12 @@ struct PoolerAnswer: Equatable {
     var fullPool: String? {
         guard !isPaused, busy > 0, longest >= 10 else { return nil }
         return "has a full pool: \(plural(busy, "connection")) in use, and"
-            + " \(plural(waiting, "client")) waiting for up to \(longest) s"
+            + " \(plural(waiting, "client")) waiting for up to \(longest) s" + waitingPool
+    }
+
+    private var waitingPool: String {
+        guard let waitingRole, let waitingDatabase else { return "" }
+        return " (role \(waitingRole.safeForTerminal), database \(waitingDatabase.safeForTerminal))"
     }
 
     /// The refusal, unless Matriarch's own login only waited in a queue for busy connections.
@@ -209,12 +225,18 @@ extension Pooler {
             let address = ContainerAddress(Self.service, on: node)
             concerns.tell(
                 code: .poolerPoolFull, .connections, .critical, of: .container(address),
-                "\(address) \(text)", remedy: Self.fullPoolRemedy)
+                "\(address) \(text)", remedy: fullPoolRemedy)
         }
     }
 
-    private static let fullPoolRemedy =
-        "find the slow queries and open transactions in pg_stat_activity, or raise pooler.poolSize or the role's connectionLimit"
+    private var fullPoolRemedy: String {
+        let cause =
+            isInSessionMode
+            ? "close idle clients, each of which keeps a connection in session mode"
+            : "find the slow queries and open transactions in pg_stat_activity"
+        let setting = settings["max_user_connections"] == nil ? "" : ", max_user_connections"
+        return "\(cause), or raise pooler.poolSize\(setting) or the role's connectionLimit"
+    }
 
     /// In seconds. No hold takes as long.
     private static let longestQueue = 50
@@ -233,7 +255,7 @@ extension Pooler {
                 trouble ?? reading.value.flatMap(Self.words) ?? reading.reason
                     ?? "PgBouncer did not respond",
                 remedy: fullPool == nil
-                    ? "check its log: matriarch logs \(Self.service)@\(node)" : Self.fullPoolRemedy)
+                    ? "check its log: matriarch logs \(Self.service)@\(node)" : fullPoolRemedy)
         }
     }
 }
