@@ -78,14 +78,28 @@ struct PoolerPlanTests {
 
     @Test("each process gets a share of a role's connections, in versions that can limit a role")
     func roleLimits() throws {
-        let web = "web = max_user_connections=9"
+        let web = "web = pool_size=9 max_user_connections=50"
         #expect(
             try settings("pgbouncer:1.26.1", "user")
                 .filter { !$0.hasPrefix("auth") && !$0.hasPrefix("tcp") } == [
-                    "[users]", "'me@example.org' = max_user_connections=1", web,
+                    "[users]", "'me@example.org' = pool_size=1 max_user_connections=5", web,
                 ])
         #expect(try settings("pgbouncer:1.24.1", "max_user") == [web])
         #expect(try settings("pgbouncer:1.22.0", "[users]") == [])
+    }
+
+    @Test("a role's connections are divided among the databases that it owns, reads or writes")
+    func roleInSeveralDatabases() {
+        let pooler = Pooler(image: ImageReference("pgbouncer:1.26.1"), nodes: ["node-1", "node-2"])
+        var desired = World.three { $0.components.add(pooler) }.desired
+        desired.postgres.catalog.databases = [
+            "crm": .init(owner: "web"), "wiki": .init(), "chat": .init(),
+        ]
+        desired.postgres.catalog.roles = [
+            "web": .init(connections: 50, groups: ["reads:crm", "writes:wiki", "pg_monitor"]),
+            "jobs": .init(connections: 50), "worker": .init(connections: 50, groups: ["web"]),
+        ]
+        #expect(pooler.roleLimits(in: desired).map(\.share) == [9, 4, 4])
     }
 
     @Test("a client's options are never ignored, and are tracked only by versions that apply them")

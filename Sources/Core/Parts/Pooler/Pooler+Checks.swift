@@ -22,7 +22,7 @@ extension Checks {
         error(
             view["poolSize"].mark,
             "pooler.poolSize lets PgBouncer open \(size * pooler.processes) connections, but"
-                + " max_connections is \(allowed), of which \(Pooler.spare) are kept for other clients",
+                + " \(Pooler.describeAllowed(in: desired)), of which \(Pooler.spare) are kept for other clients",
             expected: "a poolSize of at most \(max(most, 1))",
             hint:
                 "after a switchover, one member may receive all of these connections and will"
@@ -48,15 +48,16 @@ extension Checks {
         let most = (allowed - Pooler.spare) / pooler.processes / count
         warn(
             pooler.poolSize == nil ? view.keyMark : view["poolSize"].mark,
-            "PgBouncer can open \(total) connections to \(count) databases, but max_connections"
-                + " is \(allowed), of which \(Pooler.spare) are kept for other clients",
+            "PgBouncer can open \(total) connections to \(count) databases, but"
+                + " \(Pooler.describeAllowed(in: desired)), of which \(Pooler.spare) are kept for other clients",
             hint: (most > 0 ? "lower pooler.poolSize to \(most), or " : "")
-                + "raise max_connections to \(total + Pooler.spare)")
+                + "set max_connections to at least \(total + Pooler.spare)")
     }
 
     private mutating func roleLimits(of pooler: Pooler) {
-        for (role, limit) in Pooler.roleLimits(in: desired)
-        where desired.postgres.catalog.roles[role]?.mayLogIn != false {
+        for entry in pooler.roleLimits(in: desired)
+        where desired.postgres.catalog.roles[entry.role]?.mayLogIn != false {
+            let (role, limit) = (entry.role, entry.limit)
             let mark = root["postgres"]["roles"][role]["connectionLimit"].mark
             let first = Pooler.firstVersion(limiting: role)
             let found =
@@ -66,12 +67,12 @@ extension Checks {
                 warn(
                     mark, found,
                     hint: "set pooler.image to a tag with version \(version) or later")
-            } else if limit <= pooler.processes {
+            } else if limit <= entry.pools {
                 warn(
                     mark, found,
                     hint:
-                        "allow at least \(pooler.processes + 1): each PgBouncer needs one"
-                        + " connection for writes and one for reads"
+                        "allow at least \(entry.pools + 1): each PgBouncer needs one connection for"
+                        + " writes and one for reads in each of the role's databases"
                 )
             }
         }

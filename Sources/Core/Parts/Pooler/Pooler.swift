@@ -133,15 +133,22 @@ extension Pooler {
 
     /// `max_connections`; Spilo allows a hundred or more.
     static func allowed(in desired: Desired) -> Int {
-        let parameters = desired.postgres.configuration["postgresql"]?["parameters"]
-        let count: Int64? =
-            switch parameters?["max_connections"] {
-            case .int(let count): count
-            case .string(let text): Int64(text)
-            default: nil
-            }
         // What Postgres takes.
-        return Int(min(max(count ?? 100, 1), 262_143))
+        Int(min(max(declaredMaxConnections(in: desired) ?? 100, 1), 262_143))
+    }
+
+    /// Names the limit in a message. The running cluster may allow more than is assumed.
+    static func describeAllowed(in desired: Desired) -> String {
+        let verb = declaredMaxConnections(in: desired) == nil ? "undeclared and assumed to be " : ""
+        return "max_connections is \(verb)\(allowed(in: desired))"
+    }
+
+    private static func declaredMaxConnections(in desired: Desired) -> Int64? {
+        switch desired.postgres.configuration["postgresql"]?["parameters"]?["max_connections"] {
+        case .int(let count): count
+        case .string(let text): Int64(text)
+        default: nil
+        }
     }
 
     /// For Patroni, superusers and people.

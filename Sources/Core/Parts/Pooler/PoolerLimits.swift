@@ -1,5 +1,5 @@
-/// How many connections PgBouncer may open. It has no limit across databases, only one for each database and one for
-/// each role, so both are shares of Postgres's own limits.
+/// How many connections PgBouncer may open. Its limits apply to one database, or to one role in one database, so both
+/// are shares of Postgres's own limits.
 ///
 /// All processes count, also those for reads: a member that is left alone gets all their connections.
 extension Pooler {
@@ -9,6 +9,12 @@ extension Pooler {
             ?? max(
                 1, Self.allowed(in: desired) * 3 / 4 / processes / Self.databases(in: desired).count
             )
+    }
+
+    /// The most that one role gets in one database. The rest is for looking up passwords.
+    func defaultPoolSize(in desired: Desired) -> Int {
+        let size = connections(in: desired)
+        return max(1, size - (size < 6 ? 1 : 2))
     }
 
     /// The most that all processes together open to the declared databases.
@@ -21,16 +27,34 @@ extension Pooler {
         Set(desired.postgres.catalog.databases.keys).union([desired.postgres.database])
     }
 
-    /// The limit of each process for a role that has `limit` connections. A quarter is left for direct logins.
-    func share(ofRoleLimit limit: Int) -> Int { max(1, (limit - max(1, limit / 4)) / processes) }
+    /// A role's `connectionLimit`, and the number of pools that share it.
+    struct RoleLimit {
+        var role: String
+        var limit: Int
+        /// Each process has a pool for each database that the role owns, reads or writes, also through `memberOf`.
+        var pools: Int
 
-    /// The `connections` of the declared roles whose `from` lets PgBouncer in.
-    static func roleLimits(in desired: Desired) -> [(role: String, limit: Int)] {
-        desired.postgres.catalog.roles.sorted { $0.key < $1.key }.compactMap { name, role in
+        /// The size of each pool. A quarter of the limit is left for direct logins.
+        var share: Int { max(1, (limit - max(1, limit / 4)) / pools) }
+    }
+
+    /// The limits of the declared roles whose `from` lets PgBouncer in.
+    func roleLimits(in desired: Desired) -> [RoleLimit] {
+        let catalog = desired.postgres.catalog
+        let owned = Dictionary(grouping: catalog.databases, by: \.value.owner)
+        return catalog.roles.sorted { $0.key < $1.key }.compactMap { name, role in
             guard let limit = role.connections, limit > 0,
                 role.from?.contains(RoleRules.servers) != false
             else { return nil }
-            return (name, limit)
+            var (groups, unvisited) = (Set([name]), [name])
+            while let next = unvisited.popLast() {
+                unvisited += (catalog.roles[next]?.groups ?? []).filter {
+                    groups.insert($0).inserted
+                }
+            }
+            let databases = Set(groups.compactMap { Catalog.database(of: $0) })
+                .union(groups.flatMap { (owned[$0] ?? []).map(\.key) })
+            return RoleLimit(role: name, limit: limit, pools: processes * max(1, databases.count))
         }
     }
 
@@ -56,7 +80,7 @@ extension Draft {
         advise(
             code: .poolerUndeclaredDatabases,
             "with \(plural(undeclared, "undeclared database")), PgBouncer can open \(most)"
-                + " connections, but max_connections is \(Pooler.allowed(in: desired)). List every"
+                + " connections, but \(Pooler.describeAllowed(in: desired)). List every"
                 + " database under postgres.databases, so that the pools are sized for all of them")
     }
 }

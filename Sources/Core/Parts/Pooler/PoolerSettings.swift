@@ -150,6 +150,13 @@ extension Checks {
                 warn(
                     value.mark, "\(path) is 0, so PgBouncer accepts no clients",
                     hint: "set the number of clients that PgBouncer should accept")
+            } else if name == "max_user_connections", value.text != "0",
+                Pooler.databases(in: desired).count > 1
+            {
+                warn(
+                    value.mark,
+                    "\(path) applies across databases, so idle connections to one database can lock a role out of another",
+                    hint: "set connectionLimit on the roles instead")
             } else if PoolerSettings.waitingLimits.contains(name), !isInSessionMode,
                 let seconds = value.text.flatMap({ Double($0) }), 0 < seconds, seconds < 45
             {

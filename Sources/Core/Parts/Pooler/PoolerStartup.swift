@@ -62,9 +62,10 @@ extension Draft {
                         ? "To make it accept the settings listed in docs/applications.md, run: \(restart)"
                         : "Use ALTER ROLE … SET instead, or upgrade to PgBouncer 1.26.1 or later"))
         }
+        let limited = Set(
+            lines.filter { $0.contains(" max_user_connections=") }.map { $0.prefix { $0 != " " } })
         let unlimited = situation.desired.postgres.catalog.roles.filter { name, role in
-            role.connections == nil
-                && lines.contains { $0.hasPrefix("\(PoolerText.key(ofRole: name)) = max_user_") }
+            role.connections == nil && limited.contains(PoolerText.key(ofRole: name)[...])
         }
         guard !unlimited.isEmpty else { return }
         advise(

@@ -83,11 +83,15 @@ struct PoolerText {
     static func key(ofRole name: String) -> String { name.contains("@") ? "'\(name)'" : name }
 
     /// The section that keeps PgBouncer within its share of each role's `connections`.
+    ///
+    /// The share is a pool size, because `max_user_connections` also counts idle connections to other databases, which
+    /// PgBouncer does not close to make room. The role's own value is there to override the global one.
     private var users: String {
-        let lines = Pooler.roleLimits(in: topology.desired)
+        let most = pooler.defaultPoolSize(in: topology.desired)
+        let lines = pooler.roleLimits(in: topology.desired)
             .filter { pooler.isKnownVersion(since: Pooler.firstVersion(limiting: $0.role)) }
             .map {
-                "\(Self.key(ofRole: $0.role)) = max_user_connections=\(pooler.share(ofRoleLimit: $0.limit))\n"
+                "\(Self.key(ofRole: $0.role)) = pool_size=\(min($0.share, most)) max_user_connections=\($0.limit)\n"
             }
         return lines.isEmpty ? "" : "\n[users]\n" + lines.joined()
     }
@@ -133,7 +137,7 @@ struct PoolerText {
             max_prepared_statements = 200
             max_client_conn = \(desired.haproxy?.maxConnections ?? 1000)
             # Two are for looking up passwords. Else the pools take connections from each other all the time.
-            default_pool_size = \(max(1, size - (size < 6 ? 1 : 2)))
+            default_pool_size = \(pooler.defaultPoolSize(in: desired))
             max_db_connections = \(size)
             min_pool_size = \(min(2, size))
 
