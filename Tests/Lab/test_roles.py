@@ -63,6 +63,7 @@ class RoleTests(unittest.TestCase):
         seen = self.look()
         self.assertEqual([seen["roles"][name]["attributes"] for name in ("web", "shop")], [["createdb", "bypassrls"], []])
         self.assertIn("superuser", seen["roles"]["postgres"]["attributes"])
+        self.assertLessEqual({"C", "POSIX"}, set(seen["locales"]))
         self.assertEqual(seen["databases"]["shop"]["locale"], self.server.sql(
             "shop", "select datcollate from pg_database where datname = 'shop'"))
 

@@ -6,7 +6,7 @@ extension ProblemCode {
             .passwordUnsupportedCharacters, .passwordHtmlEscaped, .rolePasswordChanges,
             .roleUnknown, .roleNoinherit, .roleHasDependencies, .roleRestrictionsLifted,
             .nothingToDrop, .extensionUnavailable, .extensionInWrongDatabase,
-            .databaseLocaleDiffers, .collationChange,
+            .databaseLocaleDiffers, .databaseLocaleUnavailable, .collationChange,
         ])
 
     static let passwordMismatch = Self(
@@ -166,6 +166,18 @@ extension ProblemCode {
         remedy: """
             Remove `locale`, or set it to the present value. To change the locale, declare a new database, and \
             load a dump of the old one into it.
+            """)
+
+    static let databaseLocaleUnavailable = Self(
+        "database-locale-unavailable", "The image does not include a database's locale",
+        cause: """
+            The manifest declares a new database with a `locale` that is not installed in the PostgreSQL image, so \
+            `CREATE DATABASE` would fail.
+            """,
+        remedy: """
+            Use one of the image's locales, or build an image that includes the locale. To list them:
+
+                matriarch run cluster.yaml postgres-1 -- locale -a
             """)
 
     static let collationChange = Self(

@@ -168,8 +168,13 @@ struct CatalogStage: Stage {
             causes.append(.field("owner", from: found?.owner ?? "(none)", to: owner))
         }
         if let locale = wanted.locale {
-            if found == nil { causes.append(.field("locale", from: "(none)", to: locale)) }
-            if let actual = found?.locale { refuse(locale, of: name, whichHas: actual) }
+            if found == nil {
+                causes.append(.field("locale", from: "(none)", to: locale))
+                draft.refuseMissing(locale: locale, of: name, seen)
+            }
+            if let actual = found?.locale {
+                draft.refuse(locale: locale, of: name, whichHas: actual)
+            }
         }
         guard
             found == nil || found?.extensions != nil || wanted.extensions.isEmpty && groups.isEmpty
@@ -211,17 +216,6 @@ struct CatalogStage: Stage {
                 ))
         }
         return causes
-    }
-
-    private func refuse(_ locale: String, of name: String, whichHas actual: String) {
-        // glibc takes en_US.UTF-8 and en_US.utf8 for the same locale.
-        let spellings = Set([locale, actual].map { $0.lowercased().filter { $0 != "-" } })
-        guard spellings.count > 1 else { return }
-        draft.block(
-            code: .databaseLocaleDiffers, "database \(name)",
-            seen: "it has the locale \(actual), and PostgreSQL cannot change that",
-            expected: "the declared locale \(locale)",
-            remedy: "Declare the present locale, or load a dump into a new database.")
     }
 
     private func refuseMissing(_ extensions: Set<String>, of name: String, _ seen: ObservedCatalog)

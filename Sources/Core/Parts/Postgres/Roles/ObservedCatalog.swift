@@ -8,6 +8,8 @@ package struct ObservedCatalog: Equatable, Sendable, Codable {
     var available: [String]?
     /// The parameter `cron.database_name`, which may be set outside the manifest.
     var cronDatabase: String?
+    /// What `locale -a` lists in the leader's container; `nil`: unknown.
+    var locales: [String]?
 
     struct Role: Equatable, Sendable, Codable {
         var login = false

@@ -8,6 +8,7 @@ SELECT EXISTS (SELECT FROM pg_class JOIN pg_namespace ON pg_namespace.oid = reln
 \else
 \set declared 'SELECT text '''', text '''', ARRAY[text ''''], text '''', text '''' WHERE false'
 \endif
+\set locales `locale -a 2> /dev/null || :`
 WITH declared(kind, name, items, mark, verifier) AS (:declared),
 groups AS (
   SELECT member, json_agg(DISTINCT pg_get_userbyid(roleid)) AS names FROM pg_auth_members AS one
@@ -38,4 +39,5 @@ SELECT json_strip_nulls(json_build_object(
       'owner', pg_get_userbyid(datdba), 'locale', datcollate, 'given', items))
     FROM pg_database LEFT JOIN declared ON kind = 'database' AND name = datname WHERE NOT datistemplate),
   'cronDatabase', current_setting('cron.database_name', true),
+  'locales', string_to_array(nullif(:'locales', ''), chr(10)),
   'available', (SELECT json_agg(name) FROM pg_available_extensions)));
