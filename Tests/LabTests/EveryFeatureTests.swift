@@ -16,6 +16,41 @@ extension LabTests {
             }
         }
 
+        /// Idle connections to the first database used up the role's share.
+        @Test(
+            "a role with a connection limit can use one database after another through the pooler")
+        func limitedRole() throws {
+            _ = try DefaultCluster.running()
+            // The role has a share of two connections, so the third client waits.
+            let clients = try (0..<3).map { _ in
+                try Child(
+                    "psql",
+                    [
+                        "-XAtq", "-h", "172.30.0.11", "-p", "6432", "-c",
+                        "SELECT pg_backend_pid() FROM pg_sleep(2)",
+                    ], environment: try DefaultCluster.login(of: "reports"))
+            }
+            let outcomes = clients.map { $0.wait() }
+            #expect(outcomes.allSatisfy { $0.status == 0 }, "\(outcomes.map(\.text))")
+            #expect(Set(outcomes.map(\.output)).count == 2)
+
+            let other = try DefaultCluster.sql(
+                "SELECT current_database()", as: "reports", environment: ["PGDATABASE": "postgres"])
+            #expect(other.output == "postgres\n", "\(other.text)")
+        }
+
+        @Test("an apply is blocked if the image lacks the locale of a new database")
+        func missingLocale() throws {
+            func plan(locale: String) throws -> Outcome {
+                try Matriarch.plan(
+                    try DefaultCluster.running().replacing(
+                        "  databases:\n", "  databases:\n    wiki: { locale: \(locale) }\n"))
+            }
+            let missing = try plan(locale: "fr_FR.UTF-8")
+            #expect(missing.text.contains("database-locale-unavailable"), "\(missing.text)")
+            #expect(try plan(locale: "C.UTF-8").status == 2)
+        }
+
         @Test("maintain --each visits every server")
         func maintainEach() throws {
             let manifest = try DefaultCluster.running()
