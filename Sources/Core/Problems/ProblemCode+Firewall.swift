@@ -11,7 +11,8 @@ extension ProblemCode {
         "address-in-docker-range", "A declared address is inside Docker's own network",
         cause: """
             A server or a network in the `firewall` block has addresses that Docker uses for the project's network. \
-            The server sends its replies to these addresses into Docker's bridge, so their connections time out.
+            The server sends its replies to these addresses into Docker's bridge, so their connections time out. \
+            A wider network, such as 10.0.0.0/8, is not reported, because most of its addresses still work.
             """,
         remedy: """
             Set `default-address-pools` in `/etc/docker/daemon.json` to a range that your network does not use. \
