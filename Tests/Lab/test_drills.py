@@ -66,6 +66,13 @@ class DrillsTests(unittest.TestCase):
         self.commit()
         self.assertEqual(self.drills(), (0, everything))
 
+    def test_the_table_that_mutate_rewrites_is_not_a_change_of_the_code(self):
+        self.write("Tests/Simulation/mutants.md", "")
+        self.write("Makefile", MAKEFILE + "\t@test $@ != mutate || echo rewritten >> Tests/Simulation/mutants.md\n")
+        self.commit()
+        self.assertEqual(self.drills()[0], 0)
+        self.assertEqual(self.drills(), (0, []))
+
     def test_a_named_part_always_runs_and_an_unknown_name_runs_nothing(self):
         self.drills()
         self.assertEqual(self.drills("OneTests"), (0, ["lab-test OneTests"]))
