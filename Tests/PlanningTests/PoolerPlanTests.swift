@@ -102,6 +102,36 @@ struct PoolerPlanTests {
         #expect(pooler.roleLimits(in: desired).map(\.share) == [9, 4, 4])
     }
 
+    @Test("a database counts for every role in a long chain of memberships, even a circular one")
+    func longChainOfRoles() {
+        var catalog = Catalog()
+        catalog.databases = ["crm": .init(owner: "role0"), "wiki": .init(owner: "role1")]
+        let count = 20_000
+        for number in 0..<count {
+            catalog.roles["role\(number)"] = .init(groups: ["role\((number + 1) % count)"])
+        }
+        let counts = catalog.databaseCountsByRole
+        #expect(catalog.roles.keys.allSatisfy { counts[$0] == 2 })
+    }
+
+    @Test(
+        "the limited roles are read from the section [users] of the current and the former format")
+    func limitedRoles() {
+        let text = """
+            [databases]
+            * = host=haproxy
+
+            [users]
+            'me@example.org' = pool_size=1 max_user_connections=5
+            web = max_user_connections=9
+
+            [pgbouncer]
+            max_user_connections = 20
+            """
+        #expect(PoolerText.limitedRoles(in: text) == ["me@example.org", "web"])
+        #expect(PoolerText.limitedRoles(in: "[pgbouncer]\nmax_user_connections = 20\n") == [])
+    }
+
     @Test("a client's options are never ignored, and are tracked only by versions that apply them")
     func startupParameters() throws {
         let ignored = "ignore_startup_parameters = ,extra_float_digits"

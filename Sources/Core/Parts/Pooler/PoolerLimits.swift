@@ -41,20 +41,13 @@ extension Pooler {
     /// The limits of the declared roles whose `from` lets PgBouncer in.
     func roleLimits(in desired: Desired) -> [RoleLimit] {
         let catalog = desired.postgres.catalog
-        let owned = Dictionary(grouping: catalog.databases, by: \.value.owner)
+        guard catalog.roles.values.contains(where: { $0.connections != nil }) else { return [] }
+        let databases = catalog.databaseCountsByRole
         return catalog.roles.sorted { $0.key < $1.key }.compactMap { name, role in
             guard let limit = role.connections, limit > 0,
                 role.from?.contains(RoleRules.servers) != false
             else { return nil }
-            var (groups, unvisited) = (Set([name]), [name])
-            while let next = unvisited.popLast() {
-                unvisited += (catalog.roles[next]?.groups ?? []).filter {
-                    groups.insert($0).inserted
-                }
-            }
-            let databases = Set(groups.compactMap { Catalog.database(of: $0) })
-                .union(groups.flatMap { (owned[$0] ?? []).map(\.key) })
-            return RoleLimit(role: name, limit: limit, pools: processes * max(1, databases.count))
+            return RoleLimit(role: name, limit: limit, pools: processes * (databases[name] ?? 1))
         }
     }
 

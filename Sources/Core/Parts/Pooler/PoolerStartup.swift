@@ -44,13 +44,13 @@ extension Draft {
     /// the limit of a role that leaves `[users]`.
     func warnOfSettingsThatNeedPoolerRestart() {
         guard let pooler = situation.desired.pooler else { return }
-        let lines = pooler.nodes.flatMap { node -> [Substring] in
+        let limited = pooler.nodes.flatMap { node -> [String] in
             guard
                 case .present(_, let changes) = situation.standing(.init(Pooler.service, on: node)),
                 changes.isEmpty,
                 case .plain(let text)? = situation.node(node)?.files["pooler/write.ini"]?.content
             else { return [] }
-            return text.reveal().split(separator: "\n")
+            return PoolerText.limitedRoles(in: text.reveal())
         }
         let restart = "matriarch restart \(Pooler.service)"
         if pooler.nodes.compactMap(situation.node).contains(where: Pooler.ignoresOptions) {
@@ -62,15 +62,12 @@ extension Draft {
                         ? "To make it accept the settings listed in docs/applications.md, run: \(restart)"
                         : "Use ALTER ROLE … SET instead, or upgrade to PgBouncer 1.26.1 or later"))
         }
-        let limited = Set(
-            lines.filter { $0.contains(" max_user_connections=") }.map { $0.prefix { $0 != " " } })
-        let unlimited = situation.desired.postgres.catalog.roles.filter { name, role in
-            role.connections == nil && limited.contains(PoolerText.key(ofRole: name)[...])
-        }
+        let roles = situation.desired.postgres.catalog.roles
+        let unlimited = Set(limited).filter { roles[$0].map { $0.connections == nil } ?? false }
         guard !unlimited.isEmpty else { return }
         advise(
             code: .poolerRestartNeeded,
             "PgBouncer keeps enforcing the old connection limit for"
-                + " \(unlimited.keys.sorted().abridged) until it restarts. Run: \(restart)")
+                + " \(unlimited.sorted().abridged) until it restarts. Run: \(restart)")
     }
 }

@@ -80,7 +80,16 @@ struct PoolerText {
     }
 
     /// A role's name as a key of the section `[users]`.
-    static func key(ofRole name: String) -> String { name.contains("@") ? "'\(name)'" : name }
+    private static func key(ofRole name: String) -> String {
+        name.contains("@") ? "'\(name)'" : name
+    }
+
+    /// The roles that a configuration limits in its section `[users]`.
+    static func limitedRoles(in text: String) -> [String] {
+        text.split(separator: "\n").drop { $0 != "[users]" }.dropFirst()
+            .prefix { !$0.hasPrefix("[") }
+            .map { line in line.prefix { $0 != " " }.filter { $0 != "'" } }
+    }
 
     /// The section that keeps PgBouncer within its share of each role's `connections`.
     ///

@@ -79,6 +79,23 @@ package struct Catalog: Hashable, Sendable {
     /// Those that some role reads or writes.
     var sharedDatabases: Set<String> { Set(groups.compactMap(Self.database)) }
 
+    /// How many databases each role owns, reads or writes, also through `memberOf`. Roles with none are left out.
+    var databaseCountsByRole: [String: Int] {
+        var members: [String: [String]] = [:]
+        for (name, role) in roles {
+            for group in role.groups { members[group, default: []].append(name) }
+        }
+        var counts: [String: Int] = [:]
+        for database in sharedDatabases.union(databases.keys) {
+            let owner = databases[database]?.owner.map { [$0] } ?? []
+            let starts = owner + Right.allCases.map { $0.group(of: database) }
+            for role in reachable(from: starts, edges: { members[$0] ?? [] }) {
+                counts[role, default: 0] += 1
+            }
+        }
+        return counts
+    }
+
     /// Who sees to roles that no manifest declares.
     enum Keeper: String {
         case postgres = "PostgreSQL", spilo = "Spilo", part = "Matriarch", supabase = "Supabase"

@@ -112,20 +112,15 @@ struct CatalogStage: Stage {
 
     /// Whether a member of these roles can use SET ROLE to reach a superuser or a privileged attribute.
     private func leadToPrivileges(_ groups: [String], _ seen: ObservedCatalog) -> Bool {
-        var (pending, visited) = (groups, Set<String>())
-        while let name = pending.popLast() {
-            guard visited.insert(name).inserted else { continue }
-            let attributes = seen.roles[name]?.attributes ?? []
-            if Catalog.superuserGroups.contains(name)
-                || attributes.contains(where: {
-                    Catalog.Attribute(rawValue: $0)?.isPrivileged ?? true
-                })
-            {
-                return true
-            }
-            pending += (seen.roles[name]?.groups ?? []) + (declared.roles[name]?.groups ?? [])
+        let roles = reachable(from: groups) {
+            Array(seen.roles[$0]?.groups ?? []) + (declared.roles[$0]?.groups ?? [])
         }
-        return false
+        return roles.contains { name in
+            Catalog.superuserGroups.contains(name)
+                || (seen.roles[name]?.attributes ?? []).contains {
+                    Catalog.Attribute(rawValue: $0)?.isPrivileged ?? true
+                }
+        }
     }
 
     private func tell(of name: String, _ role: Catalog.Role, _ seen: ObservedCatalog.Role) {
