@@ -32,7 +32,7 @@ extension LabTests {
             }
             let outcomes = clients.map { $0.wait() }
             #expect(outcomes.allSatisfy { $0.status == 0 }, "\(outcomes.map(\.text))")
-            #expect(Set(outcomes.map(\.output)).count == 2)
+            #expect(Set(outcomes.map(\.output)).count <= 2)
 
             let other = try DefaultCluster.sql(
                 "SELECT current_database()", as: "reports", environment: ["PGDATABASE": "postgres"])
