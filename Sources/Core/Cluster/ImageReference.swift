@@ -6,7 +6,14 @@ package struct ImageReference: Name {
     package static func < (left: Self, right: Self) -> Bool { left.text < right.text }
 
     /// `spilo-17` of `ghcr.io/zalando/spilo-17:4.0-p3@sha256:…`.
-    var name: Substring { (text.split(separator: "/").last ?? "").prefix { !":@".contains($0) } }
+    var name: Substring {
+        Substring(lastComponent.prefix { $0 != UInt8(ascii: ":") && $0 != UInt8(ascii: "@") })
+    }
+
+    /// What follows the last slash. It is split by bytes, because every container of a plan asks for it.
+    private var lastComponent: Substring.UTF8View {
+        text.utf8.split(separator: UInt8(ascii: "/")).last ?? ""[...].utf8
+    }
 
     /// `sha256:…` of `spilo-17:4.0-p3@sha256:…`.
     var digest: String? { text.split(separator: "@").dropFirst().first.map(String.init) }
@@ -26,7 +33,9 @@ package struct ImageReference: Name {
             name.removeFirst(prefix.count)
             break
         }
-        let last = name.split(separator: "/").last.map(String.init) ?? name
-        return last.contains(":") || last.contains("@") ? name : "\(name):latest"
+        let hasVersion = lastComponent.contains {
+            $0 == UInt8(ascii: ":") || $0 == UInt8(ascii: "@")
+        }
+        return hasVersion ? name : "\(name):latest"
     }
 }

@@ -2,17 +2,19 @@ extension HAProxy {
     package static func members(listedIn files: [String: ObservedFile]) -> Set<ListedMember> {
         guard case .plain(let text) = files[configurationPath]?.content else { return [] }
         // Most lines are others: bytes tell that at once.
-        let lines = text.reveal().utf8.split(separator: UInt8(ascii: "\n"))
-        return Set(
-            lines.filter { $0.drop { blanks.contains($0) }.starts(with: "server".utf8) }
-                .compactMap { member(Substring($0)) })
+        let lines = Array(text.reveal().utf8).split(separator: UInt8(ascii: "\n"))
+            .filter { $0.drop(while: isBlank).starts(with: "server".utf8) }
+        // Each backend repeats the same lines, which are parsed once.
+        return Set(Set(lines.map { String(decoding: $0, as: UTF8.self) }).compactMap(member))
     }
 
-    private static let blanks = [UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\r")]
+    private static func isBlank(_ byte: UInt8) -> Bool {
+        byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") || byte == UInt8(ascii: "\r")
+    }
 
     /// `server postgres-1 10.0.0.11:5432 check port 8008 …`
-    private static func member(_ line: Substring) -> ListedMember? {
-        let words = line.utf8.split { blanks.contains($0) }.map { Substring($0) }
+    private static func member(_ line: String) -> ListedMember? {
+        let words = line.utf8.split(whereSeparator: isBlank).map { Substring($0) }
         guard words.count > 3, words[0] == "server", let colon = words[2].lastIndex(of: ":"),
             let postgres = UInt16(words[2][words[2].index(after: colon)...]),
             let key = words.firstIndex(of: "port"), key + 1 < words.count,

@@ -157,7 +157,7 @@ struct ProxyText {
     }
 
     /// The usual text stays as it was: another one would reload HAProxy everywhere.
-    private var aboutLeaderChecks: String {
+    private func aboutLeaderChecks(_ times: Recovery.Times) -> String {
         times.badChecks == Recovery.balanced.times.badChecks
             ? """
             # Fast: how long writes pause in a switchover is what these checks add to Patroni's time. One
@@ -171,7 +171,7 @@ struct ProxyText {
     }
 
     private func listeners(of members: [ListedMember]) -> String {
-        let servers = lines(of: members)
+        let (servers, times, waitingForChecks) = (lines(of: members), times, waitingForChecks)
         let readers =
             zone == nil
             ? servers
@@ -194,7 +194,7 @@ struct ProxyText {
               use_backend pg_write if { nbsrv(pg_write) gt 0 }
               default_backend pg_replicas
 
-            \(aboutLeaderChecks)
+            \(aboutLeaderChecks(times))
             backend pg_write\(rules)
               option httpchk OPTIONS /primary
               http-check expect status 200
