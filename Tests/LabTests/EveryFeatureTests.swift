@@ -21,7 +21,7 @@ extension LabTests {
             "a role with a connection limit can use one database after another through the pooler")
         func limitedRole() throws {
             _ = try DefaultCluster.running()
-            // The role has a share of two connections, so the third client waits.
+            // The role has a share of two connections, which three clients try to exceed.
             let clients = try (0..<3).map { _ in
                 try Child(
                     "psql",

@@ -110,8 +110,7 @@ struct PoolerPlanTests {
         for number in 0..<count {
             catalog.roles["role\(number)"] = .init(groups: ["role\((number + 1) % count)"])
         }
-        let counts = catalog.databaseCountsByRole
-        #expect(catalog.roles.keys.allSatisfy { counts[$0] == 2 })
+        #expect(Set(catalog.databaseCounts(of: Array(catalog.roles.keys))) == [2])
     }
 
     @Test(
@@ -124,6 +123,7 @@ struct PoolerPlanTests {
             [users]
             'me@example.org' = pool_size=1 max_user_connections=5
             web = max_user_connections=9
+            jobs = pool_mode=session
 
             [pgbouncer]
             max_user_connections = 20

@@ -41,13 +41,14 @@ extension Pooler {
     /// The limits of the declared roles whose `from` lets PgBouncer in.
     func roleLimits(in desired: Desired) -> [RoleLimit] {
         let catalog = desired.postgres.catalog
-        guard catalog.roles.values.contains(where: { $0.connections != nil }) else { return [] }
-        let databases = catalog.databaseCountsByRole
-        return catalog.roles.sorted { $0.key < $1.key }.compactMap { name, role in
+        let limits = catalog.roles.compactMap { name, role -> (role: String, limit: Int)? in
             guard let limit = role.connections, limit > 0,
                 role.from?.contains(RoleRules.servers) != false
             else { return nil }
-            return RoleLimit(role: name, limit: limit, pools: processes * (databases[name] ?? 1))
+            return (name, limit)
+        }.sorted { $0.role < $1.role }
+        return zip(limits, catalog.databaseCounts(of: limits.map(\.role))).map {
+            RoleLimit(role: $0.role, limit: $0.limit, pools: processes * max(1, $1))
         }
     }
 

@@ -87,7 +87,7 @@ struct PoolerText {
     /// The roles that a configuration limits in its section `[users]`.
     static func limitedRoles(in text: String) -> [String] {
         text.split(separator: "\n").drop { $0 != "[users]" }.dropFirst()
-            .prefix { !$0.hasPrefix("[") }
+            .prefix { !$0.hasPrefix("[") }.filter { $0.contains(" max_user_connections=") }
             .map { line in line.prefix { $0 != " " }.filter { $0 != "'" } }
     }
 

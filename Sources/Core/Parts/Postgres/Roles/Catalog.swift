@@ -79,11 +79,13 @@ package struct Catalog: Hashable, Sendable {
     /// Those that some role reads or writes.
     var sharedDatabases: Set<String> { Set(groups.compactMap(Self.database)) }
 
-    /// How many databases each role owns, reads or writes, also through `memberOf`. Roles with none are left out.
-    var databaseCountsByRole: [String: Int] {
+    /// How many databases each of these roles owns, reads or writes, also through `memberOf`.
+    ///
+    /// The search starts from each database, so that a long chain of roles is not followed again for each of them.
+    func databaseCounts(of names: [String]) -> [Int] {
         var members: [String: [String]] = [:]
-        for (name, role) in roles {
-            for group in role.groups { members[group, default: []].append(name) }
+        for name in reachable(from: names, edges: { Array(roles[$0]?.groups ?? []) }) {
+            for group in roles[name]?.groups ?? [] { members[group, default: []].append(name) }
         }
         var counts: [String: Int] = [:]
         for database in sharedDatabases.union(databases.keys) {
@@ -93,7 +95,7 @@ package struct Catalog: Hashable, Sendable {
                 counts[role, default: 0] += 1
             }
         }
-        return counts
+        return names.map { counts[$0] ?? 0 }
     }
 
     /// Who sees to roles that no manifest declares.
