@@ -10,7 +10,7 @@ package struct ImageReference: Name {
         Substring(lastComponent.prefix { $0 != UInt8(ascii: ":") && $0 != UInt8(ascii: "@") })
     }
 
-    /// What follows the last slash. It is split by bytes, because every container of a plan asks for it.
+    /// The text after the last slash. Bytes are faster to split than characters, which matters in large plans.
     private var lastComponent: Substring.UTF8View {
         text.utf8.split(separator: UInt8(ascii: "/")).last ?? ""[...].utf8
     }

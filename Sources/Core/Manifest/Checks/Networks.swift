@@ -109,10 +109,10 @@ enum NetworkAddress {
             self = isPrivate || lower == "::1" ? .privateNetwork : .everyones
             return
         }
-        let numbers = Array(text.utf8).split(
-            separator: UInt8(ascii: "."), omittingEmptySubsequences: false
-        )
-        .map { UInt8(String(decoding: $0, as: UTF8.self)) }
+        // Bytes are faster to split than characters, and the planner classifies each address many times.
+        let parts = Array(text.utf8).split(
+            separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        let numbers = parts.map { UInt8(String(decoding: $0, as: UTF8.self)) }
         guard numbers.count == 4, let a = numbers[0], let b = numbers[1], let c = numbers[2],
             numbers[3] != nil
         else {
