@@ -16,6 +16,13 @@ struct CycleTests {
             firstCycle(from: [0]) { [$0 < last ? $0 + 1 : last - 1] } == [last - 1, last, last - 1])
     }
 
+    @Test("A message leaves out the middle of a long cycle")
+    func longCycleInMessage() {
+        #expect(describe(cycle: ["a", "b", "a"]) == "a → b → a")
+        let names = (Array(0..<1000) + [0]).map { "r\($0)" }
+        #expect(describe(cycle: names) == "r0 → r1 → r2 → r3 → (995 more) → r999 → r0")
+    }
+
     @Test("A vertex that two paths reach is not a cycle, and is searched only once")
     func diamonds() {
         var searches = 0

@@ -19,3 +19,11 @@ func firstCycle<Vertex: Hashable>(from starts: [Vertex], edges: (Vertex) -> [Ver
     }
     return nil
 }
+
+/// A cycle for a message, such as `a → b → a`. The middle of a long cycle is left out.
+func describe(cycle names: [String]) -> String {
+    let shown =
+        names.count > 10
+        ? names.prefix(4) + ["(\(names.count - 6) more)"] + names.suffix(2) : names[...]
+    return shown.joined(separator: " → ")
+}

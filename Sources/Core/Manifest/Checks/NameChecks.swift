@@ -223,7 +223,7 @@ extension Checks {
                 from: desired.services.map(\.name), edges: { dependencies[$0] ?? [] })
         else { return }
         let mark = services.first { $0.path.hasSuffix(".\(cycle[0])") }?.view["dependsOn"].mark
-        let words = cycle.map(\.rawValue).joined(separator: " → ")
+        let words = describe(cycle: cycle.map(\.rawValue))
         error(mark ?? root.mark, "services have a circular dependency: \(words)")
     }
 }

@@ -86,7 +86,7 @@ extension Checks {
         else { return }
         warn(
             view[cycle[0]]["memberOf"].mark,
-            "PostgreSQL refuses circular memberships: \(cycle.joined(separator: " → "))",
+            "PostgreSQL refuses circular memberships: \(describe(cycle: cycle))",
             hint: "remove one of these memberships")
     }
 
