@@ -23,6 +23,8 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("patroni", PatroniPromises.check),
         FuzzTarget("etcd", EtcdPromises.check),
         FuzzTarget("haproxy", ProxyPromises.check),
+        FuzzTarget("pooler", PoolerPromises.check),
+        FuzzTarget("firewall", FirewallPromises.check),
         FuzzTarget("observation", ObservationPromises.check),
         FuzzTarget("plan", ReviewedPlanPromises.check),
         FuzzTarget("history", HistoryPromises.check),
