@@ -30,6 +30,10 @@ TESTS := --scratch-path .build/tests -Xswiftc -whole-module-optimization -Xswift
     -Xswiftc 2 -Xswiftc -gline-tables-only -Xswiftc -index-ignore-system-modules
 # Tests reach internal declarations, which the program is built without: a folder of its own.
 RELEASE_TESTS := -c release -Xswiftc -enable-testing --scratch-path .build/release-tests
+# Tests that compute occupy the threads that async code shares. They run in a process of their own, because the
+# logins and requests of other tests would time out behind them.
+COMPUTING := ^(Cluster|Execution|Fuzz|Import|LibCrypto|LibYAML|Manifest|Planning|Rendering|Reporting|Simulation)Tests\.
+COMPUTING := $(COMPUTING)|\.(Architecture|Limit|SuperuserRule)Tests/|^SSHConfigurationTests\.(KnownHosts|SSHCertificate)Tests/
 LAB_TESTS := MATRIARCH_PROGRAM='$(CURDIR)/.build/tests/debug/matriarch' \
     scripts/with-lab scripts/run-tests $(TESTS) --skip-build --filter
 
@@ -51,12 +55,13 @@ build: deps ## Build the program: .build/release/matriarch
 
 .PHONY: test
 test: ## Everything that decides: one build, all tests, and the main job on local servers
-	@TEST_BUILD='$(TESTS)' scripts/test
+	@TEST_BUILD='$(TESTS)' COMPUTING='$(COMPUTING)' scripts/test
 
 .PHONY: test-optimised
 test-optimised: test-deps ## Tests without a lab again, with more seeds, as the program is shipped
 	swift build $(RELEASE_TESTS) --build-tests
-	scripts/run-tests $(RELEASE_TESTS) --skip-build --skip LabTests
+	scripts/run-tests $(RELEASE_TESTS) --skip-build --filter '$(COMPUTING)'
+	scripts/run-tests $(RELEASE_TESTS) --skip-build --skip '$(COMPUTING)' --skip LabTests
 	MATRIARCH='$(CURDIR)/.build/release-tests/release/matriarch' Tests/Staged/run all -q
 
 .PHONY: check
@@ -75,7 +80,8 @@ lint: test-deps ## Lint the formatting of Swift, and new shell and Python files
 .PHONY: unit
 unit: test-deps ## Unit, golden and simulation tests in debug
 	scripts/test-scripts
-	scripts/run-tests --skip LabTests
+	scripts/run-tests --filter '$(COMPUTING)'
+	scripts/run-tests --skip-build --skip '$(COMPUTING)' --skip LabTests
 
 # The build of `make test`.
 .PHONY: test-build

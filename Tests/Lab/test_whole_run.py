@@ -49,7 +49,7 @@ class WholeRun(unittest.TestCase):
 
     def start(self, failing="nothing", lasting="nothing"):
         environment = {"PATH": f"{self.place}/bin:/usr/bin:/bin", "PLACE": str(self.place),
-                       "FAILING": failing, "LASTING": lasting, "TEST_BUILD": "",
+                       "FAILING": failing, "LASTING": lasting, "TEST_BUILD": "", "COMPUTING": "Computing",
                        "MATRIARCH_LAB_HOME": str(self.place)}
         # Whoever runs this by nohup, or in the background, has signals ignored, and children inherit that.
         command = ["env", "--default-signal", self.place / "scripts/test"]
