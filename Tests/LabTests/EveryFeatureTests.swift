@@ -21,7 +21,7 @@ extension LabTests {
             "a role with a connection limit can use one database after another through the pooler")
         func limitedRole() throws {
             _ = try DefaultCluster.running()
-            // The role has a share of two connections, which three clients try to exceed.
+            // The role has a share of two connections, so the third client waits.
             let clients = try (0..<3).map { _ in
                 try Child(
                     "psql",
@@ -32,7 +32,7 @@ extension LabTests {
             }
             let outcomes = clients.map { $0.wait() }
             #expect(outcomes.allSatisfy { $0.status == 0 }, "\(outcomes.map(\.text))")
-            #expect(Set(outcomes.map(\.output)).count <= 2)
+            #expect(Set(outcomes.map(\.output)).count == 2)
 
             let other = try DefaultCluster.sql(
                 "SELECT current_database()", as: "reports", environment: ["PGDATABASE": "postgres"])
