@@ -10,6 +10,7 @@ final class Page {
         "recover", "restore", "upgrade",
     ]
 
+    private let text: String
     /// Lines of code that belong together.
     private let blocks: [String]
     /// Matriarch's, in the page's order: in lines of code, and between backticks.
@@ -20,7 +21,7 @@ final class Page {
     let manifest: String
 
     init(_ names: String..., for manifest: Manifest) throws {
-        let text = try names.map {
+        text = try names.map {
             try String(
                 contentsOf: Repository.root.appending(path: "docs/\($0).md"), encoding: .utf8)
         }
@@ -28,7 +29,21 @@ final class Page {
         self.manifest = try manifest.write()
         blocks = text.components(separatedBy: "\n\n").filter { $0.hasPrefix("    ") }
             .map { String($0.dropFirst(4)).replacing("\n    ", with: "\n") }
-        commands = text.split(separator: "\n").flatMap { line in
+        commands = Self.commands(in: text)
+        untyped = Set(commands)
+        try? FileManager.default.removeItem(at: Self.folder)
+        try FileManager.default.createDirectory(
+            at: Self.folder, withIntermediateDirectories: true)
+    }
+
+    /// The commands between `heading`, such as `### clock-skew`, and the next heading.
+    func commands(under heading: String) throws -> [String] {
+        let start = try #require(text.firstRange(of: "\n\(heading)\n"), "no heading \(heading)")
+        return Self.commands(in: text[start.upperBound...].components(separatedBy: "\n#")[0])
+    }
+
+    private static func commands(in text: String) -> [String] {
+        text.split(separator: "\n").flatMap { line in
             if line.hasPrefix("    matriarch ") {
                 // What is said of it comes after some blanks.
                 return [String(line.dropFirst(4)).components(separatedBy: "    ")[0]]
@@ -37,10 +52,6 @@ final class Page {
                 .filter { $0.hasPrefix("matriarch ") && $0.contains("cluster.yaml") }
                 .map(String.init)
         }
-        untyped = Set(commands)
-        try? FileManager.default.removeItem(at: Self.folder)
-        try FileManager.default.createDirectory(
-            at: Self.folder, withIntermediateDirectories: true)
     }
 
     /// Where they are typed.

@@ -31,6 +31,12 @@ extension LabTests {
             let host = Lab.addresses[node] ?? ""
             _ = try Lab.sql("drop role if exists app", host: host)
             _ = try Lab.sql("create role app login", host: host)
+            // If this test fails, its sessions must not make the following tests fail too.
+            defer {
+                _ = try? Lab.sql(
+                    "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'app';"
+                        + " drop role if exists app", host: host)
+            }
             try Lab.ssh(
                 node,
                 """
@@ -38,15 +44,11 @@ extension LabTests {
                 for i in $(seq 120); do sleep 600 | psql -U app postgres & done; wait'
                 """)
             try see("connections-exhausted", on: page, within: 60)
-            // Another problem's remedy also queries this view, but not by user.
-            let commands = page.commands.filter {
-                $0.contains("pg_stat_activity") && $0.contains("usename")
-            }
+            let commands = try page.commands(under: "### connections-exhausted")
             try #require(commands.count == 2)
             #expect(try page.type(commands[0]).contains("app"))
             try page.type(commands[1])
             try isHealthy(page)
-            _ = try Lab.sql("drop role app", host: host)
         }
 
         @Test("a full disk must be named, and the replica on it come back once there is room")
@@ -59,8 +61,9 @@ extension LabTests {
             try Lab.lab("fault", "full-disk", node)
             defer { _ = try? Lab.lab("fault", "free-disk", node) }
             try see("disk-space-low", on: page, within: 60)
-            for command in page.commands
-            where command.contains("du -xsh") || command.contains("pg_replication_slots") {
+            let queries = try page.commands(under: "### disk-space-low").filter { !Page.acts($0) }
+            try #require(queries.count == 2)
+            for command in queries {
                 try page.type(command, ["postgres-1": leader])
             }
             try Lab.lab("fault", "free-disk", node)
