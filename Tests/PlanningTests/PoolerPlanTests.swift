@@ -60,9 +60,13 @@ struct PoolerPlanTests {
     }
 
     /// The lines of the write process's configuration that contain `word`.
-    private func settings(_ image: String, _ word: String) throws -> [String] {
+    private func settings(
+        _ image: String, _ word: String, declared: [String: String] = [:]
+    ) throws -> [String] {
+        var pooler = Pooler(image: ImageReference(image), nodes: ["node-1", "node-2"])
+        pooler.settings = declared
         var world = World.three {
-            $0.components.add(Pooler(image: ImageReference(image), nodes: ["node-1", "node-2"]))
+            $0.components.add(pooler)
             $0.postgres.catalog.roles = [
                 "web": .init(connections: 50), "me@example.org": .init(connections: 5),
                 "direct": .init(connections: 5, from: ["192.0.2.0/24"]), "unlimited": .init(),
@@ -78,14 +82,27 @@ struct PoolerPlanTests {
 
     @Test("each process gets a share of a role's connections, in versions that can limit a role")
     func roleLimits() throws {
-        let web = "web = pool_size=9 max_user_connections=50"
+        let web = "web = pool_size=9"
+        #expect(try settings("pgbouncer:1.26.1", "[users]") == ["[users]"])
         #expect(
-            try settings("pgbouncer:1.26.1", "user")
-                .filter { !$0.hasPrefix("auth") && !$0.hasPrefix("tcp") } == [
-                    "[users]", "'me@example.org' = pool_size=1 max_user_connections=5", web,
-                ])
-        #expect(try settings("pgbouncer:1.24.1", "max_user") == [web])
+            try settings("pgbouncer:1.26.1", "pool_size=") == [
+                "'me@example.org' = pool_size=1", web,
+            ])
+        #expect(try settings("pgbouncer:1.24.1", "pool_size=") == [web])
         #expect(try settings("pgbouncer:1.22.0", "[users]") == [])
+    }
+
+    /// A role's own value would also override the one that stops its pool from growing before a pause.
+    @Test("a role gets its own max_user_connections only to override a declared one")
+    func overriddenUserLimit() throws {
+        func lines(_ value: String?) throws -> [String] {
+            try settings(
+                "pgbouncer:1.24.1", "max_user_connections=",
+                declared: value.map { ["max_user_connections": $0] } ?? [:])
+        }
+        #expect(try lines(nil) == [])
+        #expect(try lines("0") == [])
+        #expect(try lines("4") == ["web = pool_size=9 max_user_connections=50"])
     }
 
     @Test("a role's connections are divided among the databases that it owns, reads or writes")
@@ -122,13 +139,14 @@ struct PoolerPlanTests {
 
             [users]
             'me@example.org' = pool_size=1 max_user_connections=5
+            reports = pool_size=2
             web = max_user_connections=9
             jobs = pool_mode=session
 
             [pgbouncer]
             max_user_connections = 20
             """
-        #expect(PoolerText.limitedRoles(in: text) == ["me@example.org", "web"])
+        #expect(PoolerText.limitedRoles(in: text) == ["me@example.org", "reports", "web"])
         #expect(PoolerText.limitedRoles(in: "[pgbouncer]\nmax_user_connections = 20\n") == [])
     }
 

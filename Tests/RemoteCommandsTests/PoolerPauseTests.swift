@@ -241,10 +241,9 @@ struct PoolerPauseTests {
         let held = try shell.start(hold.command.script, path: scratch.path)
         #expect(held.firstOutput() == "held\n")
         #expect(isPaused)
-        let (small, look) = ("SET default_pool_size = 1", "SHOW POOLS")
+        let turn = ["SET default_pool_size = 1", "SET max_user_connections = 1", "SHOW POOLS"]
         let asked = try scratch.text("asked").split(separator: "\n").map(String.init)
-        #expect(
-            asked.filter([small, look, "PAUSE"].contains) == [small, look, small, look, "PAUSE"])
+        #expect(asked.filter((turn + ["PAUSE"]).contains) == turn + turn + ["PAUSE"])
         try until("pools may grow again") {
             (try? scratch.text("asked").contains("RELOAD")) == true
         }

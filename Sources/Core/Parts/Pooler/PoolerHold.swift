@@ -118,6 +118,10 @@ struct PoolerPause {
         """
     }
 
+    /// Options of psql. The second setting is for roles with their own `pool_size`, which overrides the first.
+    private static let stopGrowth =
+        "-c 'SET default_pool_size = 1' -c 'SET max_user_connections = 1'"
+
     /// Pauses PgBouncer, and continues with the following script only if transactions are still open at the timeout.
     ///
     /// PAUSE aborts logins to the leader that are in progress. PgBouncer then considers the leader broken, and
@@ -140,7 +144,7 @@ struct PoolerPause {
         echo "$since" > \(over).since
         echo "$mine" > \(mark)
         for turn in $(seq $((10 * patience))); do
-          \(console("SHOW POOLS", "-x -c 'SET default_pool_size = 1'")) | grep -q '^sv_login|[1-9]' || break
+          \(console("SHOW POOLS", "-x \(Self.stopGrowth)")) | grep -q '^sv_login|[1-9]' || break
           sleep 0.05
         done
         begun=$(clock)

@@ -87,20 +87,24 @@ struct PoolerText {
     /// The roles that a configuration limits in its section `[users]`.
     static func limitedRoles(in text: String) -> [String] {
         text.split(separator: "\n").drop { $0 != "[users]" }.dropFirst()
-            .prefix { !$0.hasPrefix("[") }.filter { $0.contains(" max_user_connections=") }
+            .prefix { !$0.hasPrefix("[") }
+            .filter { $0.contains(" pool_size=") || $0.contains(" max_user_connections=") }
             .map { line in line.prefix { $0 != " " }.filter { $0 != "'" } }
     }
 
     /// The section that keeps PgBouncer within its share of each role's `connections`.
     ///
     /// The share is a pool size, because `max_user_connections` also counts idle connections to other databases, which
-    /// PgBouncer does not close to make room. The role's own value is there to override the global one.
+    /// PgBouncer does not close to make room. A role gets its own `max_user_connections` only to override the one in
+    /// `pooler.settings`, because it also overrides the one with which `PoolerPause` stops the pools from growing.
     private var users: String {
         let most = pooler.defaultPoolSize(in: topology.desired)
+        let hasGlobalLimit = pooler.settings["max_user_connections", default: "0"] != "0"
         let lines = pooler.roleLimits(in: topology.desired)
             .filter { pooler.isKnownVersion(since: Pooler.firstVersion(limiting: $0.role)) }
             .map {
-                "\(Self.key(ofRole: $0.role)) = pool_size=\(min($0.share, most)) max_user_connections=\($0.limit)\n"
+                "\(Self.key(ofRole: $0.role)) = pool_size=\(min($0.share, most))"
+                    + (hasGlobalLimit ? " max_user_connections=\($0.limit)\n" : "\n")
             }
         return lines.isEmpty ? "" : "\n[users]\n" + lines.joined()
     }
