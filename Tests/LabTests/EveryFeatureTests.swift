@@ -64,6 +64,29 @@ extension LabTests {
             try Matriarch.expectNoChanges(manifest)
         }
 
+        /// A hold lowers `max_user_connections`, which would lock the role out of one database if it stayed in force.
+        @Test("a role with a connection limit works during and after a switchover")
+        func limitedRoleInSwitchover() throws {
+            _ = try DefaultCluster.running()
+            let script = Repository.state.appending(path: "short-query.sql")
+            try "SELECT pg_sleep(0.02);\n".write(to: script, atomically: true, encoding: .utf8)
+            let load = try Child(
+                "pgbench",
+                ["-n", "-h", "172.30.0.11", "-p", "6432", "-c", "4", "-R", "20", "-T", "30"]
+                    + ["-f", script.path], environment: try DefaultCluster.login(of: "reports"))
+            try DefaultCluster.command("switchover", "--yes")
+            let outcome = load.wait()
+            #expect(outcome.status == 0, "\(outcome.text)")
+            try DefaultCluster.waitUntilHealthy()
+
+            for database in ["crm", "postgres"] {
+                let answer = try DefaultCluster.sql(
+                    "SELECT current_database()", as: "reports",
+                    environment: ["PGDATABASE": database])
+                #expect(answer.output == "\(database)\n", "\(answer.text)")
+            }
+        }
+
         @Test("a leader that is partitioned from the other servers is replaced, and rejoins")
         func partition() throws {
             let manifest = try DefaultCluster.running()

@@ -33,6 +33,7 @@ struct PoolerPauseTests {
               case $word in
                 PAUSE) touch paused; [ ! -e busy ] || { echo Terminated >&2; exit "$(cat busy)"; } ;;
                 RESUME) rm paused || exit ;;
+                RELOAD) if [ -e reload-fails ]; then rm reload-fails; exit 2; else touch reloaded; fi ;;
                 'SHOW CLIENTS')
                   for id in 7 8 9; do
                     [ $id = 8 ] && link= || link=0x5e
@@ -233,6 +234,16 @@ struct PoolerPauseTests {
         try FileManager.default.removeItem(atPath: "\(scratch.path)/two-servers")
         try until("clients resume") { !isPaused }
         held.release()
+    }
+
+    @Test("a failed reload of the settings is repeated", arguments: Shell.different)
+    func failedReload(shell: Shell) throws {
+        try scratch.write("", to: "reload-fails")
+        let held = try shell.start(hold.command.script, path: scratch.path)
+        #expect(held.firstOutput() == "held\n")
+        #expect(held.release().status == 0)
+        try until("the settings are reloaded") { (try? scratch.text("reloaded")) != nil }
+        #expect(try scratch.text("asked").split(separator: "\n").count { $0 == "RELOAD" } == 2)
     }
 
     @Test("no login to the leader may be cut off by their pause", arguments: Shell.different)

@@ -163,9 +163,24 @@ struct PoolerPause {
         goOn() { \(console("RESUME")) && echo $(($(clock) - begun)) > \(over); }
           waits() { isMine && [ $(($(clock) - begun)) -lt \(100 * longest) ]; }
           sleep 0.5
-          \(console("RELOAD"))
+          \(restoreSettings)
           \(followsRoute ? awaitRoute : awaitLeader)
           if isMine || [ ! -e \(mark) ]; then goOn; fi
+        """
+    }
+
+    /// Undoes `stopGrowth`, which would otherwise lock a role out of its second database.
+    ///
+    /// Retries run in the background, so that they do not delay the end of the pause. They stop when the next pause
+    /// begins, which reloads the settings itself.
+    private var restoreSettings: String {
+        """
+        \(console("RELOAD")) || {
+            for turn in $(seq 60); do
+              sleep 1
+              if [ ! -e \(over).since ] || \(console("RELOAD")); then break; fi
+            done &
+          }
         """
     }
 

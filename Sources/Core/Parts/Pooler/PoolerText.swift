@@ -95,8 +95,8 @@ struct PoolerText {
     /// The section that keeps PgBouncer within its share of each role's `connections`.
     ///
     /// The share is a pool size, because `max_user_connections` also counts idle connections to other databases, which
-    /// PgBouncer does not close to make room. A role gets its own `max_user_connections` only to override the one in
-    /// `pooler.settings`, because it also overrides the one with which `PoolerPause` stops the pools from growing.
+    /// PgBouncer does not close to make room. A role's own `max_user_connections` would override the value that
+    /// `PoolerPause` sets, so it is rendered only if `pooler.settings` declares a global limit.
     private var users: String {
         let most = pooler.defaultPoolSize(in: topology.desired)
         let hasGlobalLimit = pooler.settings["max_user_connections", default: "0"] != "0"
