@@ -37,11 +37,16 @@ extension LabTests {
                     "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'app';"
                         + " drop role if exists app", host: host)
             }
+            // A login that ends again, such as that of `status`, can leave a slot free after the burst, and
+            // the problem is then only a warning. So the application keeps connecting.
             try Lab.ssh(
                 node,
                 """
                 docker exec -d \(try Lab.container(leader, on: node)) bash -c '
-                for i in $(seq 120); do sleep 600 | psql -U app postgres & done; wait'
+                for i in $(seq 150); do
+                  [ $i -le 120 ] || sleep 1
+                  sleep 600 | psql -U app postgres &
+                done; wait'
                 """)
             try see("connections-exhausted", on: page, within: 60)
             let commands = try page.commands(under: "### connections-exhausted")
