@@ -54,6 +54,7 @@ extension LabTests {
             #expect(try page.type(commands[0]).contains("app"))
             try page.type(commands[1])
             try isHealthy(page)
+            _ = try Lab.sql("drop role app", host: host)
         }
 
         @Test("a full disk must be named, and the replica on it come back once there is room")

@@ -102,7 +102,14 @@ struct PoolerPlanTests {
         }
         #expect(try lines(nil) == [])
         #expect(try lines("0") == [])
-        #expect(try lines("4") == ["web = pool_size=9 max_user_connections=50"])
+        let web = "web = pool_size=9 max_user_connections=50"
+        #expect(try lines("4") == [web])
+        #expect(
+            try settings("pgbouncer:1.26.1", "user", declared: ["max_user_connections": "4"])
+                .filter { !$0.hasPrefix("auth") && !$0.hasPrefix("tcp") } == [
+                    "[users]", "'me@example.org' = pool_size=1 max_user_connections=5", web,
+                    "max_user_connections = 4",
+                ])
     }
 
     @Test("a role's connections are divided among the databases that it owns, reads or writes")
