@@ -104,11 +104,8 @@ extension ServerFault {
         ServerFault(
             name: "a backend of the leader is killed, and Postgres recovers", victim: .leader,
             moment: nil,
-            strike: { server in
-                try signal("9 -o", "idle", on: server)
-                try signal("STOP", "startup", on: server)
-            },
-            cure: { server in try signal("CONT", "startup", on: server) },
+            strike: suspendCrashRecovery,
+            cure: { server in try PostgresProcess.startup.send("CONT", on: server) },
             statuses: [1],
             says: ["MEMBER is the leader, but", "Changes to image are postponed"],
             isHarmless: true, outcome: "every member is left alone until MEMBER serves"),
@@ -116,14 +113,14 @@ extension ServerFault {
             name: "a replica that was behind restarts and replays", victim: .secondReplica,
             moment: nil,
             strike: { server in
-                try signal("STOP", "startup", on: server)
+                try PostgresProcess.startup.send("STOP", on: server)
                 try ballast()
                 try Lab.lab("fault", "kill", server)
                 try Lab.lab("fault", "start", server)
                 try Lab.until("\(server) answers") { try Lab.ssh(server, "true") == "" }
-                try signal("STOP", "startup", on: server)
+                try PostgresProcess.startup.send("STOP", on: server)
             },
-            cure: { server in try signal("CONT", "startup", on: server) },
+            cure: { server in try PostgresProcess.startup.send("CONT", on: server) },
             lasts: 60, statuses: [0], isImpatient: true, outcome: "waited for"),
         ServerFault(
             name: "a replica is refused by the leader's Postgres", victim: .secondReplica,
@@ -133,20 +130,23 @@ extension ServerFault {
         ServerFault(
             name: "a checkpoint before the switchover outlasts stepTimeout", victim: .leader,
             moment: .act("switch over to"),
-            strike: { server in try signal("STOP", "checkpointer", on: server) },
-            cure: { server in try signal("CONT", "checkpointer", on: server) },
+            strike: { server in try PostgresProcess.checkpointer.send("STOP", on: server) },
+            cure: { server in try PostgresProcess.checkpointer.send("CONT", on: server) },
             lasts: 60, statuses: [0], isImpatient: true, outcome: "waited for"),
     ]
 
-    /// To a process of Postgres with this in its title, as soon as there is one.
-    private static func signal(_ signal: String, _ title: String, on server: String) throws {
+    /// Kills a backend and suspends the crash recovery that follows. A recovery with little WAL to
+    /// replay ends before another SSH connection opens, so this writes WAL first and sends both
+    /// signals in one command.
+    private static let suspendCrashRecovery: Deed = { server in
+        try ballast()
         try Lab.ssh(
             server,
-            "for i in $(seq 3000); do pkill -\(signal) -f '[p]ostgres: .*\(title)' && exit 0; done; exit 1"
-        )
+            "pkill -KILL -o -f '^postgres: .* idle' || exit 1; "
+                + PostgresProcess.startup.command(sending: "STOP"))
     }
 
-    /// Log that takes a replica a while to replay.
+    /// WAL that takes a while to replay.
     private static func ballast() throws {
         for statement in [
             "drop table if exists ballast",

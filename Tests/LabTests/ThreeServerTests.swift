@@ -356,7 +356,7 @@ extension LabTests {
             let replicas = try Lab.cluster().keys.filter { $0 != leader }.map(Lab.node)
             func signal(_ name: String) throws {
                 for node in replicas {
-                    try Lab.ssh(node, "pkill -\(name) -f '[p]ostgres: .*startup'")
+                    try PostgresProcess.startup.send(name, on: node)
                 }
             }
             try signal("STOP")
@@ -532,7 +532,7 @@ extension LabTests {
             // Patroni resumes a paused replay by itself, so the process that replays is stopped.
             let node = try Lab.node(of: replica)
             func signal(_ name: String) throws {
-                try Lab.ssh(node, "pkill -\(name) -f '[p]ostgres: .*startup'")
+                try PostgresProcess.startup.send(name, on: node)
             }
             try signal("STOP")
             defer { try? signal("CONT") }
