@@ -62,7 +62,7 @@ extension LabTests.FaultTests {
             }
             func starts() throws -> [String: [String: String]] {
                 var all = try Lab.allStarts()
-                // etcd gives up on a full disk, and docker starts it again.
+                // etcd exits on a full disk, and docker tries to restart it.
                 all[server] = all[server]?.filter { !$0.key.hasPrefix("etcd-") }
                 return all
             }
@@ -133,14 +133,26 @@ extension Staging {
     }
 
     /// A member of etcd that was cut off connects again half a minute later, and until then the plan
-    /// ends with 1, saying so.
+    /// ends with 1, saying so. A member that docker could not restart on a full disk stays down, and
+    /// the next apply has to start it.
     fileprivate func settleEtcd() throws {
-        try Lab.until("every member of etcd is healthy") {
-            try Self.servers.allSatisfy { server in
-                try Lab.get("http://\(Lab.addresses[server] ?? ""):2379/health").body
-                    .contains("\"health\":\"true\"")
-            }
+        try Lab.until("every member of etcd is healthy, or was stopped by a full disk") {
+            try Self.servers.allSatisfy { try isEtcdHealthy(on: $0) || isEtcdOutOfSpace(on: $0) }
         }
+    }
+
+    private func isEtcdHealthy(on server: String) -> Bool {
+        let answer = try? Lab.get("http://\(Lab.addresses[server] ?? ""):2379/health")
+        return answer?.body.contains("\"health\":\"true\"") ?? false
+    }
+
+    /// `docker ps` may still list the container as running, because docker could not save its state.
+    private func isEtcdOutOfSpace(on server: String) throws -> Bool {
+        let state = try Lab.ssh(
+            server,
+            "docker inspect --format '{{.State.Status}}: {{.State.Error}}' $(docker ps -aq"
+                + " --filter label=com.docker.compose.service=etcd-\(server.suffix(1)))")
+        return state.hasPrefix("exited:") && state.contains("no space left on device")
     }
 
     /// An apply now is refused, saying why, and the plan says it as well.
