@@ -73,8 +73,8 @@ extension LabTests {
                 try page.type(command, ["postgres-1": leader])
             }
             try Lab.lab("fault", "free-disk", node)
-            // As the page says: a member of etcd may have stopped, too.
             try Lab.until("all stream") { try Lab.isHealthy(members: 3) }
+            try EtcdRecovery.wait(afterFullDiskOn: node)
             try Matriarch.apply(manifest)
             try isHealthy(page)
             try Matriarch.expectNoChanges(manifest)
@@ -101,7 +101,7 @@ extension LabTests {
             let host = Lab.addresses[place] ?? ""
             _ = try Lab.sql("create table room (i int); drop table room", host: host)
             try Lab.lab("fault", "free-disk", node)
-            // Docker does not start a member of etcd again that found no room.
+            try EtcdRecovery.wait(afterFullDiskOn: node)
             try Matriarch.apply(manifest)
             try isHealthy(page)
         }

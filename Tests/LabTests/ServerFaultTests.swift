@@ -31,6 +31,8 @@ struct ServerFault: Sendable, CustomTestStringConvertible {
     var isSynchronous = false
     /// For what outlasts any patience.
     var isImpatient = false
+    /// Whether the victim's disk fills up, which may stop its etcd member until the next apply.
+    var fillsDisk = false
     /// The column "exit and outcome" after the exit code.
     var outcome: String
 
@@ -82,7 +84,9 @@ extension LabTests.FaultTests {
                 #expect(after == before, "before \(before), after \(after)")
             }
             try staging.settle()
-            if fault.cure != nil { try staging.settleEtcd() }
+            if fault.cure != nil {
+                try EtcdRecovery.wait(afterFullDiskOn: fault.fillsDisk ? server : nil)
+            }
             let isWaitedFor = outcome.status == 0 && fault.statuses.count > 1
             staging.outcome =
                 "\(outcome.status): \(isWaitedFor ? "waited for" : filled(fault.outcome))"
@@ -130,29 +134,6 @@ extension Staging {
                 try Lab.get("http://\($0.host):\($0.port)/primary").status == 200
             }.count == 1
         }
-    }
-
-    /// A member of etcd that was cut off connects again half a minute later, and until then the plan
-    /// ends with 1, saying so. A member that docker could not restart on a full disk stays down, and
-    /// the next apply has to start it.
-    fileprivate func settleEtcd() throws {
-        try Lab.until("every member of etcd is healthy, or was stopped by a full disk") {
-            try Self.servers.allSatisfy { try isEtcdHealthy(on: $0) || isEtcdOutOfSpace(on: $0) }
-        }
-    }
-
-    private func isEtcdHealthy(on server: String) -> Bool {
-        let answer = try? Lab.get("http://\(Lab.addresses[server] ?? ""):2379/health")
-        return answer?.body.contains("\"health\":\"true\"") ?? false
-    }
-
-    /// `docker ps` may still list the container as running, because docker could not save its state.
-    private func isEtcdOutOfSpace(on server: String) throws -> Bool {
-        let state = try Lab.ssh(
-            server,
-            "docker inspect --format '{{.State.Status}}: {{.State.Error}}' $(docker ps -aq"
-                + " --filter label=com.docker.compose.service=etcd-\(server.suffix(1)))")
-        return state.hasPrefix("exited:") && state.contains("no space left on device")
     }
 
     /// An apply now is refused, saying why, and the plan says it as well.

@@ -83,11 +83,11 @@ extension ServerFault {
             name: "a replica's disk is full", victim: .firstReplica, moment: Moment(word: "begin"),
             strike: lab("full-disk"), cure: lab("free-disk"), statuses: [4],
             says: ["No space left on device"], isHarmless: true,
-            outcome: "No space left on device"),
+            fillsDisk: true, outcome: "No space left on device"),
         ServerFault(
             name: "a replica's disk is full in the middle", victim: .secondReplica,
             strike: lab("full-disk"), cure: lab("free-disk"), statuses: [4], says: ["MEMBER"],
-            isImpatient: true, outcome: "no space left on device"),
+            isImpatient: true, fillsDisk: true, outcome: "no space left on device"),
         ServerFault(
             name: "the registry is down at the pull", victim: .firstReplica, moment: nil,
             strike: { _ in
