@@ -113,7 +113,7 @@ let package = Package(
         tests(of: "Manifest", ["Core", "LibYAML"], resources: [.copy("Scenarios")]),
         tests(of: "Rendering", ["Core", "TestCluster"], resources: [.copy("Golden")]),
         tests(of: "Planning", ["Core", "LibCrypto", "TestCluster"], excluding: ["Golden"]),
-        tests(of: "RemoteCommands", ["Core"]),
+        tests(of: "RemoteCommands", ["Core", "TestSSHServer"]),
         tests(of: "Observation", ["Core", "LibYAML"], resources: [.copy("Fixtures")]),
         tests(of: "Execution", ["Core", "TestCluster"]),
         tests(of: "Reporting", ["Core", "LibCrypto", "TestCluster"]),

@@ -130,6 +130,18 @@ struct ZoneTests {
             ])
     }
 
+    @Test("verify fails for a round trip that is too long, and is unsure about a missing one")
+    func roundTripCheck() throws {
+        let world = try cluster("a", "b", "c")
+        let verdicts = try [trips(0.1, 30, 100), trips(0.1, 30, 101), trips(0.1, 30, nil)].map {
+            var observed = world.observed
+            observed.roundTrips = $0
+            return try Look(world.desired, world.secrets, observed, options: PlanOptions())
+                .distanceCheck?.verdict
+        }
+        #expect(verdicts == [.holds, .broken, .unknown])
+    }
+
     @Test("the cost of a synchronous commit depends on the mode, and is not guessed")
     func commitDelay() throws {
         let topology = try look(try cluster("a", "b", "c")).topology

@@ -51,25 +51,30 @@ package struct RoundTrips: Equatable, Sendable {
 extension RoundTrips {
     /// Times TCP handshakes with ports that the cluster needs in any case, because ICMP is often filtered. A refusal
     /// takes one round trip too, so this also works before the first apply.
+    ///
+    /// One process takes a target's samples one after another. On a busy server, simultaneous samples would all
+    /// include the same wait for a CPU, and a local network would look like a distant one. The samples
+    /// share one time limit, and those that finish within it count.
     static func question(on node: NodeName, to places: [Endpoint]) -> Question<[Int: Double]> {
         Question(on: node, within: .seconds(15), read: { shortestTimes(in: $0) }) {
-            let attempt = """
-                LC_ALL=C; began=${EPOCHREALTIME:-$(date +%s.%N)}
-                trap 'echo "$2 $began ${EPOCHREALTIME:-$(date +%s.%N)}"' EXIT
-                exec 3<> "/dev/tcp/$0/$1"
+            let samples = """
+                set +e
+                for sample in 1 2 3; do
+                  began=${EPOCHREALTIME:-$(date +%s.%N)}
+                  true 3<> "/dev/tcp/$0/$1"
+                  echo "sample $? $2 $began ${EPOCHREALTIME:-$(date +%s.%N)}"
+                done
                 """
             let calls = try places.enumerated().map {
-                "  measure \(try ShellWord.quote($1.host)) \($1.port) \($0) &\n"
+                "measure \(try ShellWord.quote($1.host)) \($1.port) \($0) &\n"
             }
             return """
                 measure() {
-                  said=$(timeout 2 bash -c \(ShellWord.quoted(attempt)) "$@" 2>&1) ||
-                    case $?$said in 1*refused*) ;; *) return ;; esac
-                  printf '%s\\n' "$said" | tail -n 1
+                  timeout 2 bash -c \(ShellWord.quoted(samples)) "$@" 2>&1 | awk '
+                    /Connection refused/ { refused = 1 }
+                    $1 == "sample" { if ($2 == 0 || refused) print $3, $4, $5; refused = 0 }'
                 }
-                for sample in 1 2 3; do
-                \(calls.joined())done
-                wait
+                \(calls.joined())wait
 
                 """
         }
