@@ -82,7 +82,7 @@ cluster.yaml:
   nodes: { a: { zone: fsn1 }, b: { zone: fsn1 }, c: { zone: ash } }
 world: { applied: cluster.yaml }
 run: sh -c 'matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes -o found.yaml; cat found.yaml; matriarch verify cluster.yaml'
-has: ["zone: ash", "no +the cluster survives the loss of zone fsn1", "ok +the cluster survives the loss of zone ash", "timeouts allow .* a–b (under 1|[0-9]+) ms", "ok +large packets from a"]
+has: ["zone: ash", "no +the cluster survives the loss of zone fsn1", "ok +the cluster survives the loss of zone ash", "ok +timeouts allow .* a–b (under 1|[0-9]+) ms", "ok +large packets from a"]
 exit: 1
 ---
 right: Zones are all or nothing, and the preferred zone has to exist.
