@@ -32,8 +32,8 @@ struct SSHHop: Hashable {
 
     /// For the next login, once one took `login`: a server that went away holds up every look at
     /// the others for as long, and one that is there answers about as fast as before.
-    func limit(afterLoginOf login: Duration) -> Duration {
-        min(limit, max(.seconds(3), login * 5))
+    func limit(afterLoginOf login: Duration, atLeast shortest: Duration) -> Duration {
+        min(limit, max(shortest, login * 5))
     }
 }
 

@@ -240,7 +240,9 @@ package actor SSHNodes: NodeShell {
             }
         }
         guard var hop = route.last else { throw SSHRefusal(text: "there is no route to the node") }
-        if let login = logins[route] { hop.limit = hop.limit(afterLoginOf: login) }
+        if let login = logins[route] {
+            hop.limit = hop.limit(afterLoginOf: login, atLeast: limits.shortestReconnect)
+        }
         let outer =
             route.count > 1
             ? try await connection(along: Array(route.dropLast()), usesSudo: false) : nil

@@ -1,4 +1,4 @@
-/// What one connection may cost, so that no server holds up the others. All but `silence` are bytes.
+/// What one connection may cost, so that no server holds up the others. The integers are bytes.
 /// docs/security.md lists it for people.
 ///
 /// How long a login or a command may take is said with each of them.
@@ -20,6 +20,8 @@ package struct SSHLimits: Sendable {
     package var answer = 32 << 20
     /// How long to hear nothing before the other side is asked for a sign of life.
     package var silence = Duration.seconds(5)
+    /// The shortest timeout for a reconnection, however fast the previous login was.
+    package var shortestReconnect = Duration.seconds(3)
 
     package init() {}
 }

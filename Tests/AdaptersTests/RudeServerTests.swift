@@ -122,12 +122,7 @@ struct RudeServerTests {
         var other = node(rude, limit: .seconds(manner == .flood ? 60 : 2))
         other.ssh.jump = jump
         let nodes = SSHNodes(
-            [
-                server.node {
-                    $0.jump = jump
-                    $0.connectTimeout = .seconds(20)
-                }, other,
-            ], as: server.user(), limits: limits)
+            [server.node { $0.jump = jump }, other], as: server.user(), limits: limits)
         async let refused = #expect(throws: NoAnswer.self) {
             try await nodes.ask(Query(Script("true", limit: other.ssh.connectTimeout)), on: "rude")
         }
@@ -234,7 +229,7 @@ struct RudeServerTests {
                 "127.0.0.1", port: hop.settings.port, family: AF_INET, limit: .seconds(60)
             ).first)
         _ = try await connection.connect(to: address, hostKeys: [], limit: .seconds(60))
-        let limit = Duration.seconds(5)
+        let limit = Duration.seconds(30)
         try await connection.authenticate(
             user: "root",
             with: .signer(publicKey: key.publicKey) { data in

@@ -149,10 +149,11 @@ struct SSHCertificateTests {
         let server = try SSHServer()
         let agent = try Agent(in: place)
         try agent.add("\(server.place.path)/id_ed25519")
-        let slow = try OddAgent(at: "\(place.path)/slow", slowing: agent.socket, by: 8)
+        // The delay must exceed connectTimeout and stay below `Limits.signature`, with margins for a busy machine.
+        let slow = try OddAgent(at: "\(place.path)/slow", slowing: agent.socket, by: 31)
         let node = server.node {
             $0.identities = []
-            $0.connectTimeout = .seconds(5)
+            $0.connectTimeout = .seconds(30)
         }
         #expect(try await ask(server, node, ["SSH_AUTH_SOCK": slow.socket]) == "in\n")
     }

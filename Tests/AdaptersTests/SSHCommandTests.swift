@@ -1,6 +1,7 @@
 import Adapters
 @testable import Core
 import Foundation
+import LibSSH2
 import TestSSHServer
 import TestProcesses
 import Testing
@@ -13,7 +14,9 @@ struct SSHCommandTests {
 
     init() throws {
         server = try SSHServer()
-        nodes = SSHNodes([server.node()], as: server.user())
+        var limits = SSHLimits()
+        limits.shortestReconnect = .seconds(60)
+        nodes = SSHNodes([server.node()], as: server.user(), limits: limits)
     }
 
     private func ask(

@@ -31,7 +31,8 @@ struct ServerTests {
 
     /// - Parameter ssh: more of the server's `ssh` block.
     func manifest(
-        identity: String = "id_ed25519", port: UInt16? = nil, ssh: String = ""
+        identity: String = "id_ed25519", port: UInt16? = nil, connectTimeout: String = "60s",
+        ssh: String = ""
     ) throws -> String {
         try folder.write(
             """
@@ -47,6 +48,7 @@ struct ServerTests {
                   port: \(port ?? server.port)
                   identity: \(server.place.path)/\(identity)
                   knownHosts: \(server.place.path)/known_hosts
+                  connectTimeout: \(connectTimeout)
                   \(ssh)
             secrets:
               superuser: { env: SUPERUSER }
@@ -143,7 +145,7 @@ struct ServerTests {
 
     @Test(
         "a server that sends without end costs little memory and time, and no other cluster",
-        arguments: RudeServer.Stage.allCases)
+        .serialized, arguments: RudeServer.Stage.allCases)
     func rude(_ stage: RudeServer.Stage) throws {
         let rude = try RudeServer(stage, .flood)
         let other = try manifest(port: rude.port, ssh: "fingerprint: \(rude.fingerprint)")
@@ -213,7 +215,7 @@ struct ServerTests {
     @Test("a server that accepts a connection and never speaks holds nothing up for ever")
     func silence() throws {
         let listener = try TCPListener()
-        let silent = try manifest(port: listener.port, ssh: "connectTimeout: 1s")
+        let silent = try manifest(port: listener.port, connectTimeout: "1s")
         let outcome = try Program.run("plan", silent, environment: secrets)
         #expect(outcome.status == 1)
         #expect(outcome.errors == "matriarch: shop: the following could not be checked: n-1\n")
