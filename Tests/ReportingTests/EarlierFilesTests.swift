@@ -92,10 +92,11 @@ struct EarlierFilesTests {
         ],
         // The backup scripts are replaced, the pooler's lookup function is secured, and PgBouncer gets its
         // limits and stops ignoring `options`. The firewall closes direct routes to restored copies.
+        // After a reload, HAProxy delays new connections while several members appear to be the leader.
         "715f83b": [
             "write:node-1", "write:node-2", "write:node-3", "firewall:node-2", "firewall:node-3",
-            "firewall:node-1", "database:crm", "reload:pooler@node-1",
-            "reload:pooler@node-2",
+            "firewall:node-1", "database:crm", "reload:haproxy@node-1", "reload:haproxy@node-2",
+            "reload:haproxy@node-3", "reload:pooler@node-1", "reload:pooler@node-2",
         ],
     ]
 

@@ -241,12 +241,15 @@ struct ProxyText {
     /// In every file that has such rules.
     static let refusal = "tcp-request content reject"
 
-    /// A check with TLS takes up to four round trips.
+    /// A check with TLS takes up to four round trips. The process's age alone is not enough: it includes reading the
+    /// configuration, which can use up the whole period on a busy server before any check has started. The
+    /// number of leaders counts only in a young process, so that it does not delay connections in a switchover.
     private var waitingForChecks: String {
         let milliseconds = topology.desired.spansRegions ? 1500 : 500
         return """
               tcp-request inspect-delay \(milliseconds)ms
-              tcp-request content accept if { date(0,ms),sub(proc.start) gt \(milliseconds) }
+              tcp-request content accept if { date(0,ms),sub(proc.start) gt \(milliseconds) } { nbsrv(pg_write) le 1 }
+              tcp-request content accept if { date(0,ms),sub(proc.start) gt 10000 }
               tcp-request content accept if WAIT_END
             """
     }
