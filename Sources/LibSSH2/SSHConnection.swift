@@ -163,7 +163,7 @@ package actor SSHConnection: PollLoopClient {
         _ local: Descriptor, to host: String, port: UInt16, limit: Duration,
         isForRequests: Bool = false
     ) {
-        guard failure == nil, isReady else { return }
+        guard failure == nil, isReady else { return local.hangUp() }
         waiting.append(
             Pump(
                 id: newIdentifier(), .forward(local, host: host, port: port),

@@ -118,18 +118,40 @@ struct RudeServerTests {
     func behindJump(stage: RudeServer.Stage, manner: RudeServer.Manner) async throws {
         let rude = try RudeServer(stage, manner)
         try configureJumps()
-        let jump = "127.0.0.1:\(server.port)"
-        var other = node(rude, limit: .seconds(manner == .flood ? 60 : 2))
-        other.ssh.jump = jump
-        let nodes = SSHNodes(
-            [server.node { $0.jump = jump }, other], as: server.user(), limits: limits)
+        let seconds = manner == .flood ? 60 : 2
+        // Nodes share a jump host's connection only if its timeout is the same for both.
+        try server.place.append(
+            "config",
+            "Host gate\n HostName 127.0.0.1\n Port \(server.port)\n ConnectTimeout 60\n"
+                + "Host 127.0.0.1\n ConnectTimeout \(seconds)\n")
+        let healthy = server.node { $0.jump = "gate" }
+        var other = node(rude, limit: SSHSettings.usualTimeout)
+        other.ssh.jump = "gate"
+        let user = server.user()
+        try #require(try user.route(to: healthy).first == user.route(to: other).first)
+        // The jump host may fill the 2 MiB window of a channel that nobody reads any more.
+        var limits = limits
+        limits.unasked = 4 << 20
+        let nodes = SSHNodes([healthy, other], as: user, limits: limits)
         async let refused = #expect(throws: NoAnswer.self) {
-            try await nodes.ask(Query(Script("true", limit: other.ssh.connectTimeout)), on: "rude")
+            try await nodes.ask(Query(Script("true", limit: .seconds(seconds))), on: "rude")
         }
         try await expectAnswers(nodes)
         #expect(await refused?.text.hasPrefix("rude") == true)
         try await expectAnswers(nodes)
         await nodes.shutdown()
+    }
+
+    @Test("a tunnel through a jump host that was just lost is closed instead of timing out")
+    func lostJump() async throws {
+        let hop = try #require(try server.user().route(to: server.node()).last)
+        let connection = try await SSHDialer(hop: hop).open(over: nil)
+        await connection.close()
+        let pair = try Descriptor.Pair()
+        await connection.forward(pair.far, to: "127.0.0.1", port: server.port, limit: .seconds(60))
+        var received: [UInt8] = []
+        #expect(pair.near.read(appendingTo: &received, atMost: 1) == .ended)
+        withExtendedLifetime(pair) {}
     }
 
     @Test("a server that completes no connection is given up")
