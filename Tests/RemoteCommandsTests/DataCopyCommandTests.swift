@@ -22,8 +22,6 @@ struct DataCopyCommandTests {
                 to: "pg_wal/00000002000000000000000\(number)")
         }
         try scratch.program(
-            "docker", "shift 2; [ \"$1\" != '{{.State.Running}}' ] || exec echo true\nexec \"$@\"")
-        try scratch.program(
             "pg_controldata",
             """
             echo "Database system identifier:           7721774994981838885"
@@ -35,7 +33,7 @@ struct DataCopyCommandTests {
             "pg_waldump",
             """
             case "$*" in
-              *'-s 0/4002708 -n 20') echo '\(record)4002708, prev 0/04002690, desc: \(birth)' ;;
+              '-n 20 '*' -s 0/4002708 '*) echo '\(record)4002708, prev 0/04002690, desc: \(birth)' ;;
               *) echo '\(record)6000100, prev 0/06000050, desc: COMMIT 2026-12-21 15:20:00 UTC' ;;
             esac
             """)
@@ -43,9 +41,11 @@ struct DataCopyCommandTests {
     }
 
     private func read(_ data: Scratch, _ shell: Shell) throws -> DataCopy {
+        try data.program(
+            "docker", "shift 2; [ \"$1\" != '{{.State.Running}}' ] || exec echo true\nexec \"$@\"")
         let text = try DataCopy.question(in: "4f1c", on: "node-1").script.get().text
         let script = Script(
-            "PGDATA='\(data.path)'; export PGDATA; " + text, limit: .seconds(9))
+            "PGDATA='\(data.path)'; export PGDATA; " + text, limit: .seconds(60))
         let answer = try shell.run(script, path: data.path)
         return try #require(try DataCopy.read(Array(answer.output.utf8)), "\(answer)")
     }
@@ -60,6 +60,33 @@ struct DataCopyCommandTests {
         }
         #expect(copies[0].births == [2: "2026-12-22 06:35:18.263321 UTC"])
         #expect(copies[0].beyond(copies[1]) == [DataCopy.Span(timeline: 2, start: 0x4002708)])
+    }
+
+    /// Unless it is given a file name, the real pg_waldump takes the segment size from the file that the
+    /// directory lists first. With a hundred preallocated files, that is almost always one of them.
+    @Test("preallocated WAL files do not make the WAL unreadable", arguments: Shell.different)
+    func preallocatedFiles(shell: Shell) throws {
+        let scratch = try Scratch()
+        func run(_ script: String) throws {
+            let outcome = try Running(["/bin/sh", "-ec", script, scratch.path]).end()
+            try #require(outcome.status == 0, "\(outcome.text)")
+        }
+        // PostgreSQL refuses to run as root.
+        try run(
+            """
+            initdb=$(ls /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)
+            [ "$(id -u)" -ne 0 ] || { chown postgres "$0"; initdb="runuser -u postgres -- $initdb"; }
+            cd "$0"
+            $initdb -D data -A trust -N
+            mv data/* .
+            """)
+        let before = try read(scratch, shell)
+        try #require(before.end != nil && before.isReadToItsEnd)
+
+        try run(#"cd "$0/pg_wal"; truncate -s 16M $(printf '0000000100000000%08X ' $(seq 2 101))"#)
+        let after = try read(scratch, shell)
+        #expect(after.end == before.end)
+        #expect(after.isReadToItsEnd)
     }
 
     @Test("a log with a disk of its own tells of that disk, too", arguments: Shell.different)

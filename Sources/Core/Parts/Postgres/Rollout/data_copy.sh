@@ -8,6 +8,12 @@ place() { echo $(( (0x${1%/*} << 32) + 0x${1#*/} )); }
 bytes=$(field 'Bytes per WAL segment')
 # The file that has a place of a timeline.
 segment() { printf '%08X%08X%08X' "$1" $((0x${2%/*})) $((0x${2#*/} / bytes)); }
+# The arguments for pg_waldump to read a timeline from a position to its last file. Without file names,
+# it takes the segment size from an arbitrary file, and fails if that is a preallocated one full of zeros.
+wal_from() { # TIMELINE POSITION
+    echo "-p pg_wal -s $2 $(segment "$1" "$2")"
+    ls pg_wal/ | grep -E "^$(printf %08X "$1")[0-9A-F]{16}\$" | tail -n 1
+}
 newest=$(ls pg_wal/ | grep -E '^[0-9A-F]{24}$' | cut -c 1-8 | sort -u | tail -n 1)
 timeline=$((0x$newest))
 start=$(field "Latest checkpoint's REDO location")
@@ -28,7 +34,7 @@ dump() {
     file=$(printf '%s\n' "$files" | sed -n "$1p")
     place=${file%????????}/$(printf %X $((0x${file#????????} * bytes)))
     shift
-    pg_waldump -p pg_wal -t "$timeline" -s "$place" "$@" 2> /dev/null
+    pg_waldump "$@" $(wal_from "$timeline" "$place") 2> /dev/null
 }
 low=1
 high=$(printf '%s\n' "$files" | wc -l)
@@ -49,7 +55,7 @@ if [ -s "$history" ]; then
         while read -r number began left; do
             [ ! -e "pg_wal/$(segment "$number" "$began")" ] ||
                 # Before PostgreSQL 17 the time ends the line.
-                pg_waldump -p pg_wal -t "$number" -s "$began" -n 20 2> /dev/null |
+                pg_waldump -n 20 $(wal_from "$number" "$began") 2> /dev/null |
                 sed -n "s/.*END_OF_RECOVERY.* time \([^;]*\).*/birth $number \1/p" | head -n 1
             # Its first file begins with the timeline before, and its last may not be full.
             ls pg_wal/ | awk -v first="$(segment "$number" "$began")" \
@@ -67,7 +73,7 @@ errors=$(mktemp)
 for span; do
     echo span
     records=${span% *}
-    { timeout 25 pg_waldump -p pg_wal -t "${records% *}" -s "${records#* }" || echo "status $?" >&2
+    { timeout 25 pg_waldump $(wal_from "${records% *}" "${records#* }") || echo "status $?" >&2
     } 2> "$errors" | tail -n "+$((1 + ${span##* }))"
     grep -q 'status 124' "$errors" && echo cut
     echo end
