@@ -40,10 +40,12 @@ struct DataCopyCommandTests {
         return scratch
     }
 
-    private func read(_ data: Scratch, _ shell: Shell) throws -> DataCopy {
+    private func read(_ data: Scratch, _ shell: Shell, spans: [DataCopy.Span] = []) throws
+        -> DataCopy
+    {
         try data.program(
             "docker", "shift 2; [ \"$1\" != '{{.State.Running}}' ] || exec echo true\nexec \"$@\"")
-        let text = try DataCopy.question(in: "4f1c", on: "node-1").script.get().text
+        let text = try DataCopy.question(in: "4f1c", on: "node-1", spans: spans).script.get().text
         let script = Script(
             "PGDATA='\(data.path)'; export PGDATA; " + text, limit: .seconds(60))
         let answer = try shell.run(script, path: data.path)
@@ -87,6 +89,36 @@ struct DataCopyCommandTests {
         let after = try read(scratch, shell)
         #expect(after.end == before.end)
         #expect(after.isReadToItsEnd)
+    }
+
+    @Test("a span is read up to the last file of its own timeline", arguments: Shell.different)
+    func lastFile(shell: Shell) throws {
+        let scratch = try data(born: "", writing: "text")
+        let files = ["000000010000000000000002", "000000010000000000000004"]
+        for name in files { try scratch.write("text", to: "pg_wal/\(name)") }
+        _ = try read(scratch, shell, spans: [DataCopy.Span(timeline: 1, start: 0x2000028)])
+        #expect(try scratch.calls().contains("-p pg_wal -s 0/2000028 \(files[0]) \(files[1])"))
+    }
+
+    @Test("WAL that was skipped does not count as free of transactions", arguments: Shell.different)
+    func skippedFiles(shell: Shell) throws {
+        let scratch = try data(born: "", writing: "text")
+        func isComplete(_ waldump: String) throws -> Bool {
+            try scratch.program("pg_waldump", waldump)
+            let span = DataCopy.Span(timeline: 1, start: 0x2000028)
+            return try read(scratch, shell, spans: [span]).isReadToItsEnd
+        }
+        let checkpoint = "echo 'lsn: 0/02000028, prev 0/01000100, desc: CHECKPOINT_ONLINE'"
+        let commit = "echo 'lsn: 0/02000028, prev 0/01000100, desc: COMMIT 2026-12-21 15:20:00 UTC'"
+        let missing =
+            #"echo 'pg_waldump: error: could not find file "000000010000000000000003"' >&2"#
+        #expect(try isComplete(checkpoint))
+        #expect(try !isComplete("\(checkpoint); \(missing); exit 1"))
+
+        try scratch.write("text", to: "pg_wal/000000010000000000000004.partial")
+        #expect(try !isComplete(checkpoint))
+        // One transaction is enough to protect the member's data, and the report keeps its time.
+        #expect(try isComplete(commit))
     }
 
     @Test("a log with a disk of its own tells of that disk, too", arguments: Shell.different)

@@ -9,7 +9,8 @@ bytes=$(field 'Bytes per WAL segment')
 # The file that has a place of a timeline.
 segment() { printf '%08X%08X%08X' "$1" $((0x${2%/*})) $((0x${2#*/} / bytes)); }
 # The arguments for pg_waldump to read a timeline from a position to its last file. Without file names,
-# it takes the segment size from an arbitrary file, and fails if that is a preallocated one full of zeros.
+# pg_waldump takes the segment size from an arbitrary WAL file, and fails if that file is preallocated and
+# contains only zeros. With only one file name, it stops at the end of that file.
 wal_from() { # TIMELINE POSITION
     echo "-p pg_wal -s $2 $(segment "$1" "$2")"
     ls pg_wal/ | grep -E "^$(printf %08X "$1")[0-9A-F]{16}\$" | tail -n 1
@@ -75,11 +76,14 @@ for span; do
     records=${span% *}
     { timeout 25 pg_waldump $(wal_from "${records% *}" "${records#* }") || echo "status $?" >&2
     } 2> "$errors" | tail -n "+$((1 + ${span##* }))"
-    grep -q 'status 124' "$errors" && echo cut
+    grep -qE 'status 124|could not find file' "$errors" && echo cut
+    # A promotion renames the old timeline's last file, and pg_waldump does not read it under that name.
+    ls pg_wal/ | grep -qE "^$(printf %08X "${records% *}")[0-9A-F]{16}\\.partial\$" && echo partial
     echo end
 done | awk '
     /^span$/ { seen = 0; next }
     /^cut$/ { unread = 1; next }
+    /^partial$/ { partial = 1; next }
     # There is one record at least wherever we are told to look.
     /^end$/ { if (!seen) unread = 1; next }
     { seen++ }
@@ -91,6 +95,6 @@ done | awk '
     END {
         print "commits", commits + 0
         if (commits) { print "first", first; print "last", end }
-        if (unread) print "unread"
+        if (unread || (partial && !commits)) print "unread"
     }'
 rm -f "$errors"
