@@ -40,14 +40,16 @@ struct DataCopyCommandTests {
         return scratch
     }
 
-    private func read(_ data: Scratch, _ shell: Shell, spans: [DataCopy.Span] = []) throws
+    private func read(
+        _ data: Scratch, _ shell: Shell, spans: [DataCopy.Span] = [], limit: Duration = .seconds(9)
+    ) throws
         -> DataCopy
     {
         try data.program(
             "docker", "shift 2; [ \"$1\" != '{{.State.Running}}' ] || exec echo true\nexec \"$@\"")
         let text = try DataCopy.question(in: "4f1c", on: "node-1", spans: spans).script.get().text
         let script = Script(
-            "PGDATA='\(data.path)'; export PGDATA; " + text, limit: .seconds(60))
+            "PGDATA='\(data.path)'; export PGDATA; " + text, limit: limit)
         let answer = try shell.run(script, path: data.path)
         return try #require(try DataCopy.read(Array(answer.output.utf8)), "\(answer)")
     }
@@ -82,11 +84,11 @@ struct DataCopyCommandTests {
             $initdb -D data -A trust -N
             mv data/* .
             """)
-        let before = try read(scratch, shell)
+        let before = try read(scratch, shell, limit: .seconds(60))
         try #require(before.end != nil && before.isReadToItsEnd)
 
         try run(#"cd "$0/pg_wal"; truncate -s 16M $(printf '0000000100000000%08X ' $(seq 2 101))"#)
-        let after = try read(scratch, shell)
+        let after = try read(scratch, shell, limit: .seconds(60))
         #expect(after.end == before.end)
         #expect(after.isReadToItsEnd)
     }
