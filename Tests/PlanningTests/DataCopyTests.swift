@@ -23,30 +23,24 @@ struct DataCopyTests {
             copy(3, after: [(1, 10), (2, 20)], end: 90),
             copy(3, after: [(1, 10), (2, 20)], end: 70)
         )
-        #expect(behind.beyond(ahead) == [])
-        #expect(ahead.beyond(behind) == [DataCopy.Span(timeline: 3, start: 70, isAfter: true)])
+        #expect(behind.beyond(ahead) == nil)
+        #expect(ahead.beyond(behind) == DataCopy.Span(timeline: 3, start: 70, isAfter: true))
     }
 
     @Test("the old leader and the promoted replica part where the timeline was left")
     func splitBrain() {
         let (old, new) = (copy(1, end: 80), copy(2, after: [(1, 50)], end: 60))
-        #expect(old.beyond(new) == [DataCopy.Span(timeline: 1, start: 50)])
-        #expect(new.beyond(old) == [DataCopy.Span(timeline: 2, start: 50)])
+        #expect(old.beyond(new) == DataCopy.Span(timeline: 1, start: 50))
+        #expect(new.beyond(old) == DataCopy.Span(timeline: 2, start: 50))
         // It stopped before that.
-        #expect(copy(1, end: 40).beyond(new) == [])
+        #expect(copy(1, end: 40).beyond(new) == nil)
         let later = copy(4, after: [(1, 50), (2, 70), (3, 90)], end: 99)
         #expect(
-            later.beyond(old) == [
-                DataCopy.Span(timeline: 2, start: 50), DataCopy.Span(timeline: 3, start: 70),
-                DataCopy.Span(timeline: 4, start: 90),
-            ])
-        #expect(new.beyond(later) == [])
+            later.beyond(old) == DataCopy.Span(timeline: 2, start: 50))
+        #expect(new.beyond(later) == nil)
         // A replica that ended before the fork lacks all from there on.
         #expect(
-            new.beyond(copy(1, end: 40)) == [
-                DataCopy.Span(timeline: 1, start: 40, isAfter: true),
-                DataCopy.Span(timeline: 2, start: 50),
-            ])
+            new.beyond(copy(1, end: 40)) == DataCopy.Span(timeline: 1, start: 40, isAfter: true))
     }
 
     @Test("two promotions to one number are told apart, by their place or by their moment")
@@ -54,29 +48,29 @@ struct DataCopyTests {
         let first = copy(2, after: [(1, 50)], end: 60, births: [2: "15:00:01"])
         #expect(
             first.beyond(copy(2, after: [(1, 55)], end: 70))
-                == [DataCopy.Span(timeline: 2, start: 50)])
+                == DataCopy.Span(timeline: 2, start: 50))
         #expect(
             copy(2, after: [(1, 55)], end: 70).beyond(first)
-                == [DataCopy.Span(timeline: 1, start: 50), DataCopy.Span(timeline: 2, start: 55)])
+                == DataCopy.Span(timeline: 1, start: 50))
         #expect(
             first.beyond(copy(2, after: [(1, 50)], end: 70, births: [2: "15:00:02"]))
-                == [DataCopy.Span(timeline: 2, start: 50)])
-        #expect(first.beyond(copy(2, after: [(1, 50)], end: 70, births: [2: "15:00:01"])) == [])
+                == DataCopy.Span(timeline: 2, start: 50))
+        #expect(first.beyond(copy(2, after: [(1, 50)], end: 70, births: [2: "15:00:01"])) == nil)
         // The other was promoted once more since.
         let twice = copy(3, after: [(1, 50), (2, 90)], end: 99, births: [2: "15:00:02"])
-        #expect(first.beyond(twice) == [DataCopy.Span(timeline: 2, start: 50)])
+        #expect(first.beyond(twice) == DataCopy.Span(timeline: 2, start: 50))
     }
 
     @Test("where nothing tells that two timelines of one number are the same, each may have more")
     func unknownBirths() throws {
-        let own = [DataCopy.Span(timeline: 2, start: 50, mayBeShared: true)]
+        let own = DataCopy.Span(timeline: 2, start: 50, mayBeShared: true)
         let known = copy(2, after: [(1, 50)], end: 60, births: [2: "15:00:01"], segments: [:])
         let silent = copy(2, after: [(1, 50)], end: 70)
         #expect(known.beyond(silent) == own && silent.beyond(known) == own)
         // One file of the log was written once.
         var other = silent
         other.end = 60
-        #expect(other.beyond(silent) == [])
+        #expect(other.beyond(silent) == nil)
         other.segments["000000020000000000000004"] = "2"
         #expect(other.beyond(silent) == own)
         // The other was promoted once more since.
@@ -85,7 +79,7 @@ struct DataCopyTests {
         // Both left it at one place.
         #expect(
             copy(3, after: [(1, 50), (2, 90)], end: 95).beyond(later)
-                == [DataCopy.Span(timeline: 3, start: 90, mayBeShared: true)])
+                == DataCopy.Span(timeline: 3, start: 90, mayBeShared: true))
 
         let world = try converged()
         let look = try Look(world.desired, world.secrets, world.observed, options: PlanOptions())

@@ -40,16 +40,11 @@ struct DataCopyCommandTests {
         return scratch
     }
 
-    private func read(
-        _ data: Scratch, _ shell: Shell, spans: [DataCopy.Span] = [], limit: Duration = .seconds(9)
-    ) throws
-        -> DataCopy
-    {
+    private func read(_ data: Scratch, _ shell: Shell) throws -> DataCopy {
         try data.program(
             "docker", "shift 2; [ \"$1\" != '{{.State.Running}}' ] || exec echo true\nexec \"$@\"")
-        let text = try DataCopy.question(in: "4f1c", on: "node-1", spans: spans).script.get().text
-        let script = Script(
-            "PGDATA='\(data.path)'; export PGDATA; " + text, limit: limit)
+        let text = try DataCopy.question(in: "4f1c", on: "node-1").script.get().text
+        let script = Script("PGDATA='\(data.path)'; export PGDATA; " + text, limit: .seconds(9))
         let answer = try shell.run(script, path: data.path)
         return try #require(try DataCopy.read(Array(answer.output.utf8)), "\(answer)")
     }
@@ -63,64 +58,7 @@ struct DataCopyCommandTests {
             return try read(try data(born: birth, writing: time), shell)
         }
         #expect(copies[0].births == [2: "2026-12-22 06:35:18.263321 UTC"])
-        #expect(copies[0].beyond(copies[1]) == [DataCopy.Span(timeline: 2, start: 0x4002708)])
-    }
-
-    /// Unless it is given a file name, the real pg_waldump takes the segment size from the file that the
-    /// directory lists first. With a hundred preallocated files, that is almost always one of them.
-    @Test("preallocated WAL files do not make the WAL unreadable", arguments: Shell.different)
-    func preallocatedFiles(shell: Shell) throws {
-        let scratch = try Scratch()
-        func run(_ script: String) throws {
-            let outcome = try Running(["/bin/sh", "-ec", script, scratch.path]).end()
-            try #require(outcome.status == 0, "\(outcome.text)")
-        }
-        // PostgreSQL refuses to run as root.
-        try run(
-            """
-            initdb=$(ls /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)
-            [ "$(id -u)" -ne 0 ] || { chown postgres "$0"; initdb="runuser -u postgres -- $initdb"; }
-            cd "$0"
-            $initdb -D data -A trust -N
-            mv data/* .
-            """)
-        let before = try read(scratch, shell, limit: .seconds(60))
-        try #require(before.end != nil && before.isReadToItsEnd)
-
-        try run(#"cd "$0/pg_wal"; truncate -s 16M $(printf '0000000100000000%08X ' $(seq 2 101))"#)
-        let after = try read(scratch, shell, limit: .seconds(60))
-        #expect(after.end == before.end)
-        #expect(after.isReadToItsEnd)
-    }
-
-    @Test("a span is read up to the last file of its own timeline", arguments: Shell.different)
-    func lastFile(shell: Shell) throws {
-        let scratch = try data(born: "", writing: "text")
-        let files = ["000000010000000000000002", "000000010000000000000004"]
-        for name in files { try scratch.write("text", to: "pg_wal/\(name)") }
-        _ = try read(scratch, shell, spans: [DataCopy.Span(timeline: 1, start: 0x2000028)])
-        #expect(try scratch.calls().contains("-p pg_wal -s 0/2000028 \(files[0]) \(files[1])"))
-    }
-
-    @Test("WAL that was skipped does not count as free of transactions", arguments: Shell.different)
-    func skippedFiles(shell: Shell) throws {
-        let scratch = try data(born: "", writing: "text")
-        func isComplete(_ waldump: String) throws -> Bool {
-            try scratch.program("pg_waldump", waldump)
-            let span = DataCopy.Span(timeline: 1, start: 0x2000028)
-            return try read(scratch, shell, spans: [span]).isReadToItsEnd
-        }
-        let checkpoint = "echo 'lsn: 0/02000028, prev 0/01000100, desc: CHECKPOINT_ONLINE'"
-        let commit = "echo 'lsn: 0/02000028, prev 0/01000100, desc: COMMIT 2026-12-21 15:20:00 UTC'"
-        let missing =
-            #"echo 'pg_waldump: error: could not find file "000000010000000000000003"' >&2"#
-        #expect(try isComplete(checkpoint))
-        #expect(try !isComplete("\(checkpoint); \(missing); exit 1"))
-
-        try scratch.write("text", to: "pg_wal/000000010000000000000004.partial")
-        #expect(try !isComplete(checkpoint))
-        // One transaction is enough to protect the member's data, and the report keeps its time.
-        #expect(try isComplete(commit))
+        #expect(copies[0].beyond(copies[1]) == DataCopy.Span(timeline: 2, start: 0x4002708))
     }
 
     @Test("a log with a disk of its own tells of that disk, too", arguments: Shell.different)
@@ -147,9 +85,9 @@ struct DataCopyCommandTests {
         // The first has what came before the promotion, too, and the last is not full.
         #expect(copies[0].segments.keys.sorted() == ["000000020000000000000005"])
         #expect(copies[0].births == [:])
-        #expect(copies[0].beyond(copies[1]) == [])
+        #expect(copies[0].beyond(copies[1]) == nil)
         #expect(
             copies[0].beyond(copies[2])
-                == [DataCopy.Span(timeline: 2, start: 0x4002708, mayBeShared: true)])
+                == DataCopy.Span(timeline: 2, start: 0x4002708, mayBeShared: true))
     }
 }

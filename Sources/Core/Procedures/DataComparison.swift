@@ -54,9 +54,9 @@ struct DataComparison: Sendable {
         }
         guard let divergences else {
             var questions: [MemberName: Question<DataCopy?>] = [:]
-            for (name, spans) in compared.partings {
+            for (name, span) in compared.partings {
                 questions[name] = look.memberContainers[name].map {
-                    DataCopy.question(in: $0.container, on: $0.node, spans: spans)
+                    DataCopy.question(in: $0.container, on: $0.node, span: span)
                 }
             }
             return .ask(Inquiry(questions) { $0[keyPath: place].divergences = $1 })

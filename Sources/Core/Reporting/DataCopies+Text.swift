@@ -41,7 +41,7 @@ extension DataCopies {
 
     private static func lastTransaction(of copy: DataCopy) -> String {
         guard copy.isReadToItsEnd else {
-            return copy.lastCommit.map { "after \($0)" } ?? "unknown: too much WAL to read"
+            return copy.lastCommit.map { "after \($0)" } ?? "unknown: WAL not fully read"
         }
         return copy.lastCommit ?? "before the last checkpoint"
     }
@@ -59,7 +59,7 @@ extension DataCopies {
                 ? "may have transactions that \(others)" : "nothing that \(others)"
         }
         guard case .known(let rest?) = reading, rest.isReadToItsEnd else {
-            return "may have transactions that \(others): its WAL no longer reaches back far enough"
+            return "may have transactions that \(others): its WAL could not be fully read"
         }
         guard let first = rest.firstCommit else {
             return mayHaveMore(name) && name != kept

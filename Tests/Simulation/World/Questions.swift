@@ -40,7 +40,7 @@ extension World {
             return printing(JSONValue.fields(["place": place.map { .string($0) }]).canonicalText)
         }
         if script.holds("\nset -- sh"), script.holds("pg_controldata") {
-            let start = script.firstMatch(of: #/set -- sh '\d+ (\S+) /#).flatMap {
+            let start = script.firstMatch(of: #/set -- sh (\S+) [01]\n/#).flatMap {
                 Int64(logPlace: String($0.1))
             }
             return CommandResult(status: .exited(0), output: dataCopy(of: member, from: start))

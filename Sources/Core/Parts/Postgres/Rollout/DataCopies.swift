@@ -55,7 +55,7 @@ package struct DataCopies: Sendable {
         let named = Set(look.observed.views.values.compactMap(\.value).flatMap(\.leaders))
         if named.count == 1, let leader = named.first, able[leader] != nil { return leader }
         let newest = able.filter { _, copy in
-            !able.values.contains { copy.beyond($0).isEmpty && !$0.beyond(copy).isEmpty }
+            !able.values.contains { copy.beyond($0) == nil && $0.beyond(copy) != nil }
         }
         return newest.max {
             ($0.value.lastCommit ?? "", $0.value.end ?? 0, $1.key)
@@ -84,13 +84,12 @@ package struct DataCopies: Sendable {
     }
 
     /// What to read once more, and from where.
-    package var partings: [MemberName: [DataCopy.Span]] {
-        var partings: [MemberName: [DataCopy.Span]] = [:]
+    package var partings: [MemberName: DataCopy.Span] {
+        var partings: [MemberName: DataCopy.Span] = [:]
         for (name, copy) in known where name != kept && copy.system == own.system {
-            let (its, ours) = (copy.beyond(own), own.beyond(copy))
-            if !its.isEmpty { partings[name] = its }
+            partings[name] = copy.beyond(own)
             // The earliest parting tells the most.
-            if let first = ours.first, partings[kept]?.first.map({ first.isBefore($0) }) ?? true {
+            if let ours = own.beyond(copy), partings[kept].map(ours.isBefore) ?? true {
                 partings[kept] = ours
             }
         }
@@ -99,7 +98,7 @@ package struct DataCopies: Sendable {
 
     /// Nothing tells whether others have what was read of it once more.
     func mayBeShared(_ name: MemberName) -> Bool {
-        partings[name]?.contains(where: \.mayBeShared) == true
+        partings[name]?.mayBeShared == true
     }
 
     /// Whose data has, or may have, what the kept one has not.

@@ -32,7 +32,7 @@ package struct DataCopy: Equatable, Sendable {
         var end: Int64
     }
 
-    /// A part of a log, up to its end or to that of the timeline.
+    /// The WAL from a position to its end, including all later timelines.
     package struct Span: Equatable, Sendable {
         var timeline: Int
         var start: Int64
@@ -42,31 +42,31 @@ package struct DataCopy: Equatable, Sendable {
         var mayBeShared = false
     }
 
-    /// What is in its log and not, or perhaps not, in another copy's; empty: nothing.
-    package func beyond(_ other: DataCopy) -> [Span] {
+    /// What is in its log and not, or perhaps not, in another copy's; `nil`: nothing.
+    package func beyond(_ other: DataCopy) -> Span? {
         let pairs = Array(zip(path, other.path))
         // Copies that have one timeline in common have all before it in common, too.
         let common = pairs.lastIndex { shares($0, $1, with: other) == true } ?? -1
         for (index, (own, theirs)) in pairs.enumerated() {
             let isShared = index <= common ? true : shares(own, theirs, with: other)
             guard isShared == true else {
-                return spans(from: index, at: own.start, mayBeShared: isShared == nil)
+                return Span(timeline: own.timeline, start: own.start, mayBeShared: isShared == nil)
             }
             guard let place = [own.end, theirs.end].compactMap(\.self).min() else {
-                guard let end, let last = other.end, end > last else { return [] }
-                return [Span(timeline: own.timeline, start: last, isAfter: true)]
+                guard let end, let last = other.end, end > last else { return nil }
+                return Span(timeline: own.timeline, start: last, isAfter: true)
             }
             if own.end == theirs.end { continue }
             if own.end == place {
                 // It stopped before that, and lacks the rest of this timeline, too.
                 if theirs.end == nil, let last = other.end, last < place {
-                    return spans(from: index, at: last, isAfter: true)
+                    return Span(timeline: own.timeline, start: last, isAfter: true)
                 }
-                return spans(from: index + 1, at: place)
+                return Span(timeline: path[index + 1].timeline, start: place)
             }
-            return end.map { $0 < place } == true ? [] : spans(from: index, at: place)
+            return end.map { $0 < place } == true ? nil : Span(timeline: own.timeline, start: place)
         }
-        return []
+        return nil
     }
 
     /// Whether it is one timeline in both; `nil`: their logs no longer tell.
@@ -83,16 +83,6 @@ package struct DataCopy: Equatable, Sendable {
         }
         return !common.isEmpty && common.allSatisfy { other.segments[$0.key] == $0.value }
             ? true : nil
-    }
-
-    private func spans(
-        from index: Int, at start: Int64, isAfter: Bool = false, mayBeShared: Bool = false
-    ) -> [Span] {
-        path.dropFirst(index).enumerated().map { number, part in
-            Span(
-                timeline: part.timeline, start: number == 0 ? start : part.start,
-                isAfter: number == 0 && isAfter, mayBeShared: mayBeShared)
-        }
     }
 
     /// A timeline that it has grown on.
@@ -115,14 +105,12 @@ package struct DataCopy: Equatable, Sendable {
 extension DataCopy {
     /// Reads the files of a container, in it where it runs, and else in one of its image that can change
     /// nothing of them.
-    /// - Parameter spans: whose commits are counted; empty: since the last checkpoint.
+    /// - Parameter span: whose commits are counted; `nil`: since the last checkpoint.
     /// - Returns: `nil` where there is no data.
     package static func question(
-        in container: String, on node: NodeName, spans: [Span] = []
+        in container: String, on node: NodeName, span: Span? = nil
     ) -> Question<DataCopy?> {
-        let words = spans.map {
-            " '\($0.timeline) \($0.start.logPlace) \($0.isAfter ? 1 : 0)'"
-        }.joined()
+        let words = span.map { " \($0.start.logPlace) \($0.isAfter ? 1 : 0)" } ?? ""
         return Question(on: node, within: .seconds(90), read: { try read($0) }) {
             try run(inside, words, beside: container)
         }

@@ -1,4 +1,5 @@
-# Tells what the data of a member has, and what was committed in some spans of its log. See DataCopy.swift.
+# Describes a member's data directory, and counts the commits in its WAL from a position to the end.
+# Arguments: [POSITION SKIP], where SKIP is the number of records to leave out. See DataCopy.swift.
 cd "${PGDATA:-@PGDATA@}" 2> /dev/null && [ -s global/pg_control ] ||
     { echo empty; exit 0; }
 export TZ=UTC LC_ALL=C PATH="/usr/lib/postgresql/$(cat PG_VERSION)/bin:$PATH"
@@ -8,12 +9,13 @@ place() { echo $(( (0x${1%/*} << 32) + 0x${1#*/} )); }
 bytes=$(field 'Bytes per WAL segment')
 # The file that has a place of a timeline.
 segment() { printf '%08X%08X%08X' "$1" $((0x${2%/*})) $((0x${2#*/} / bytes)); }
+wal_files() { ls pg_wal/ | grep -E "^$(printf %08X "$1")[0-9A-F]{16}\$"; } # TIMELINE
 # The arguments for pg_waldump to read a timeline from a position to its last file. Without file names,
 # pg_waldump takes the segment size from an arbitrary WAL file, and fails if that file is preallocated and
 # contains only zeros. With only one file name, it stops at the end of that file.
 wal_from() { # TIMELINE POSITION
     echo "-p pg_wal -s $2 $(segment "$1" "$2")"
-    ls pg_wal/ | grep -E "^$(printf %08X "$1")[0-9A-F]{16}\$" | tail -n 1
+    wal_files "$1" | tail -n 1
 }
 newest=$(ls pg_wal/ | grep -E '^[0-9A-F]{24}$' | cut -c 1-8 | sort -u | tail -n 1)
 timeline=$((0x$newest))
@@ -30,7 +32,7 @@ disk disk .
 [ "$(stat -Lc %d .)" = "$(stat -Lc %d pg_wal)" ] || disk logdisk pg_wal/
 
 # Its last record is in the last file that has one: those after it are old ones under new names.
-files=$(ls pg_wal/ | grep -E "^$newest[0-9A-F]{16}\$" | cut -c 9-)
+files=$(wal_files "$timeline" | cut -c 9-)
 dump() {
     file=$(printf '%s\n' "$files" | sed -n "$1p")
     place=${file%????????}/$(printf %X $((0x${file#????????} * bytes)))
@@ -44,9 +46,12 @@ while [ "$low" -lt "$high" ]; do
     if dump "$middle" -n 1 > /dev/null; then low=$middle; else high=$((middle - 1)); fi
 done
 end=$(dump "$low" | sed -n 's/.*lsn: \([^,]*\),.*/\1/p' | tail -n 1)
+# The WAL cannot end before its last checkpoint. If it seems to, a file is damaged and the end is unknown.
+[ -z "$end" ] || [ $(place "$end") -ge $(place "$start") ] || end=
 [ -z "$end" ] || echo "end $end"
 
 history=pg_wal/$newest.history
+branch=0/0
 if [ -s "$history" ]; then
     awk '$1 ~ /^[0-9]+$/ { print "branch", $1, $2 }' "$history"
     # Each timeline after the first: its number, where it began, and where it was left.
@@ -66,35 +71,45 @@ if [ -s "$history" ]; then
                     echo "segment $name $(head -c 65536 "pg_wal/$name" | cksum)"
                 done
         done
-    left=$(awk '$1 ~ /^[0-9]+$/ { left = $2 } END { print left }' "$history")
-    [ $(place "$start") -gt $(place "$left") ] || start=$left
+    branch=$(awk '$1 ~ /^[0-9]+$/ { left = $2 } END { print left }' "$history")
+    [ $(place "$start") -gt $(place "$branch") ] || start=$branch
 fi
-[ $# -gt 0 ] || set -- "$timeline $start 0"
-errors=$(mktemp)
-for span; do
-    echo span
-    records=${span% *}
-    { timeout 25 pg_waldump $(wal_from "${records% *}" "${records#* }") || echo "status $?" >&2
-    } 2> "$errors" | tail -n "+$((1 + ${span##* }))"
-    grep -qE 'status 124|could not find file' "$errors" && echo cut
-    # A promotion renames the old timeline's last file, and pg_waldump does not read it under that name.
-    ls pg_wal/ | grep -qE "^$(printf %08X "${records% *}")[0-9A-F]{16}\\.partial\$" && echo partial
-    echo end
-done | awk '
-    /^span$/ { seen = 0; next }
-    /^cut$/ { unread = 1; next }
-    /^partial$/ { partial = 1; next }
-    # There is one record at least wherever we are told to look.
-    /^end$/ { if (!seen) unread = 1; next }
-    { seen++ }
-    /desc: COMMIT/ {
+start=${1:-$start}
+
+# The files that recovery would replay from the start position. The segment in which a timeline ends is taken
+# from the next timeline, which has a copy of it: the older file may be absent, renamed to .partial, or continue
+# with records that this member never replayed.
+replayed_files() {
+    began=$start
+    { awk '$1 ~ /^[0-9]+$/ { print $1, $2 }' "$history"; echo "$timeline 7FFFFFFF/0"; } |
+        while read -r number left; do
+            [ $(place "$left") -gt $(place "$began") ] || continue
+            wal_files "$number" | awk -v first="$(segment "$number" "$began")" \
+                -v after="$(segment "$number" "$left")" '$0 "" >= first "" && $0 "" < after ""'
+            began=$left
+        done
+}
+# pg_waldump reads only one timeline, so those files are linked under the names of the current one.
+if [ $(place "$start") -lt $(place "$branch") ] && links=$(mktemp -d); then
+    trap 'rm -rf "$links"' EXIT
+    mkdir "$links/pg_wal"
+    replayed_files | head -n 2000 | while read -r name; do
+        ln -s "$PWD/pg_wal/$name" "$links/pg_wal/$newest${name#????????}"
+    done
+    cd "$links"
+fi
+# pg_waldump reports the normal end of the WAL as an error too, so its status proves nothing. The count is
+# complete only if it reached the last record.
+timeout 25 pg_waldump $(wal_from "$timeline" "$start") 2> /dev/null |
+    awk -v skip="${2:-0}" -v last_record="lsn: $end," '
+    index($0, last_record) { complete = 1 }
+    NR > skip && /desc: COMMIT/ {
         sub(/.*desc: COMMIT[^0-9]*/, "")
-        end = substr($0, 1, 19)
-        if (!commits++) first = end
+        last = substr($0, 1, 19)
+        if (!commits++) first = last
     }
     END {
         print "commits", commits + 0
-        if (commits) { print "first", first; print "last", end }
-        if (unread || (partial && !commits)) print "unread"
+        if (commits) { print "first", first; print "last", last }
+        if (!complete) print "unread"
     }'
-rm -f "$errors"
