@@ -1,7 +1,8 @@
 #!/usr/bin/python3
-"""data_copy.sh on the WAL of a real PostgreSQL. What it does not read must not count as empty (S6)."""
+"""data_copy.sh on the WAL of a real PostgreSQL. Unread WAL must not count as free of commits (S6)."""
 
 import os
+import re
 import subprocess
 import unittest
 
@@ -22,8 +23,8 @@ def segment(timeline, position):
 
 
 class DataCopyTests(unittest.TestCase):
-    """A member that was promoted twice. It has two commits on the first timeline and two on the second. None
-    comes after the position `quiet`, which is on the second timeline."""
+    """A member that was promoted twice. It has two commits on the first timeline and two on the second. No commit
+    comes after the position `quiet`, on the second timeline. `crashed` is a copy of its data after a crash."""
 
     @classmethod
     def setUpClass(cls):
@@ -34,8 +35,7 @@ class DataCopyTests(unittest.TestCase):
                    "alter system reset restore_command", "select pg_reload_conf()", "create table film (id int, title text)")
         cls.first = member.sql(POSITION)
         cls.old_file = segment(1, member.sql(FILLER, POSITION, FILLER))
-        cls.first_commit = member.sql("begin", COMMIT, POSITION, "commit")
-        member.sql(FILLER, COMMIT)
+        member.sql(COMMIT, FILLER, COMMIT)
         cls.promote()
         member.sql(COMMIT, FILLER, COMMIT, FILLER)
         cls.quiet = member.sql(POSITION)
@@ -43,6 +43,12 @@ class DataCopyTests(unittest.TestCase):
         cls.promote()
         cls.third = member.sql(POSITION)
         cls.new_file = segment(3, member.sql(FILLER, POSITION, FILLER))
+        member.sql("checkpoint")
+        cls.since_checkpoint = [segment(3, member.sql(FILLER, POSITION)) for _ in range(5)]
+        member.stop_server("immediate")
+        cls.crashed = cls.folder / "crashed"
+        subprocess.run(["cp", "-a", member.data, cls.crashed], check=True)
+        member.run_server()
         member.stop_server("fast")
 
     @classmethod
@@ -75,7 +81,7 @@ class DataCopyTests(unittest.TestCase):
 
     def damage(self, name):
         with open(self.wal / name, "r+b") as file:
-            file.seek(SEGMENT // 2)
+            file.seek(SEGMENT // 2 + 1000)
             file.write(b"damaged!" * 8)
 
     def test_commits_are_counted_across_promotions(self):
@@ -93,8 +99,12 @@ class DataCopyTests(unittest.TestCase):
         self.assertEqual(self.count(self.first), (4, True))
 
     def test_a_record_that_the_other_member_has_is_left_out(self):
-        self.assertEqual(self.count(self.first_commit), (4, True))
-        self.assertEqual(self.count(self.first_commit, skip="1"), (3, True))
+        files = sorted(file.name for file in self.wal.glob("00000001" + "?" * 16))
+        records = self.member.run("pg_waldump", "-p", self.member.data / "pg_wal", "-r", "Transaction", "-n", "3",
+                                  "-s", self.first, segment(1, self.first), files[-1])
+        (commit,) = re.findall(r"lsn: ([^,]+),.*desc: COMMIT", records)
+        self.assertEqual(self.count(commit), (4, True))
+        self.assertEqual(self.count(commit, skip="1"), (3, True))
 
     def test_a_missing_file_is_reported(self):
         (self.wal / segment(1, self.first)).unlink()
@@ -122,6 +132,26 @@ class DataCopyTests(unittest.TestCase):
         facts = self.read()
         self.assertNotIn("end", facts)
         self.assertIn("unread", facts)
+
+    def test_a_damaged_file_is_not_mistaken_for_the_end_after_a_crash(self):
+        self.data, self.wal = self.crashed, self.crashed / "pg_wal"
+        intact = self.read()
+        self.assertNotIn("unread", intact)
+        # The last FILLER may not have been flushed.
+        for name in self.since_checkpoint[:3]:
+            content = (self.wal / name).read_bytes()
+            (self.wal / name).write_bytes(bytes(SEGMENT))
+            facts = self.read()
+            (self.wal / name).write_bytes(content)
+            self.assertIn("unread", facts, name)
+            self.assertIn(facts.get("end"), (None, intact["end"]), name)
+
+    def test_the_history_may_go_back_after_a_point_in_time_recovery(self):
+        first, second = re.findall(r"0/\w+", (self.wal / "00000003.history").read_text())
+        (self.wal / "00000004.history").write_text(f"1\t{first}\n2\t0/FF00000\n3\t{second}\n")
+        for file in list(self.wal.glob("00000003" + "?" * 16)):
+            file.rename(self.wal / f"00000004{file.name[8:]}")
+        self.assertEqual(self.count(self.first), (4, True))
 
     def test_preallocated_files_change_nothing(self):
         """Without a file name, pg_waldump takes the segment size from the file that is listed first."""

@@ -205,6 +205,11 @@ struct DataCopyTests {
         // What was read in part only may end later.
         copies.copies["postgres-2"] = .known(DataCopy(system: "7", isReadToItsEnd: false))
         #expect(copies.aside == ["postgres-2"])
+        #expect(copies.text(look, .plain).contains("unknown: WAL not fully read"))
+        rest.isReadToItsEnd = false
+        #expect(
+            try self.copies(world, ["postgres-2": rest]).text(look, .plain).contains(
+                "may have transactions that postgres-1 lacks: its WAL could not be fully read"))
         var other = DataCopy(system: "8", end: 60)
         other.hasTablespaces = true
         copies.copies["postgres-2"] = .known(other)

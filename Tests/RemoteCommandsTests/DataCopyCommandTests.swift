@@ -40,10 +40,12 @@ struct DataCopyCommandTests {
         return scratch
     }
 
-    private func read(_ data: Scratch, _ shell: Shell) throws -> DataCopy {
+    private func read(_ data: Scratch, _ shell: Shell, span: DataCopy.Span? = nil) throws
+        -> DataCopy
+    {
         try data.program(
             "docker", "shift 2; [ \"$1\" != '{{.State.Running}}' ] || exec echo true\nexec \"$@\"")
-        let text = try DataCopy.question(in: "4f1c", on: "node-1").script.get().text
+        let text = try DataCopy.question(in: "4f1c", on: "node-1", span: span).script.get().text
         let script = Script("PGDATA='\(data.path)'; export PGDATA; " + text, limit: .seconds(9))
         let answer = try shell.run(script, path: data.path)
         return try #require(try DataCopy.read(Array(answer.output.utf8)), "\(answer)")
@@ -59,6 +61,16 @@ struct DataCopyCommandTests {
         }
         #expect(copies[0].births == [2: "2026-12-22 06:35:18.263321 UTC"])
         #expect(copies[0].beyond(copies[1]) == DataCopy.Span(timeline: 2, start: 0x4002708))
+    }
+
+    @Test(
+        "commits are counted from the start of a span", arguments: Shell.different, [false, true])
+    func span(shell: Shell, isAfter: Bool) throws {
+        let scratch = try data(born: "", writing: "text")
+        let span = DataCopy.Span(timeline: 2, start: 0x6000100, isAfter: isAfter)
+        let copy = try read(scratch, shell, span: span)
+        #expect(copy.commits == (isAfter ? 0 : 1) && copy.isReadToItsEnd)
+        #expect(try scratch.calls().last?.hasPrefix("-p pg_wal -s 0/6000100 ") == true)
     }
 
     @Test("a log with a disk of its own tells of that disk, too", arguments: Shell.different)

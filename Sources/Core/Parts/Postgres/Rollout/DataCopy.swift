@@ -34,6 +34,7 @@ package struct DataCopy: Equatable, Sendable {
 
     /// The WAL from a position to its end, including all later timelines.
     package struct Span: Equatable, Sendable {
+        /// The timeline on which it starts.
         var timeline: Int
         var start: Int64
         /// The record there is one that others have.
@@ -42,7 +43,7 @@ package struct DataCopy: Equatable, Sendable {
         var mayBeShared = false
     }
 
-    /// What is in its log and not, or perhaps not, in another copy's; `nil`: nothing.
+    /// The WAL that this copy has and another copy lacks or may lack; `nil` if there is none.
     package func beyond(_ other: DataCopy) -> Span? {
         let pairs = Array(zip(path, other.path))
         // Copies that have one timeline in common have all before it in common, too.

@@ -1,5 +1,6 @@
 # Describes a member's data directory, and counts the commits in its WAL from a position to the end.
-# Arguments: [POSITION SKIP], where SKIP is the number of records to leave out. See DataCopy.swift.
+# Arguments: [POSITION SKIP]. The first SKIP records are left out. The default position is the last checkpoint
+# or promotion. See DataCopy.swift.
 cd "${PGDATA:-@PGDATA@}" 2> /dev/null && [ -s global/pg_control ] ||
     { echo empty; exit 0; }
 export TZ=UTC LC_ALL=C PATH="/usr/lib/postgresql/$(cat PG_VERSION)/bin:$PATH"
@@ -40,12 +41,18 @@ dump() {
     pg_waldump "$@" $(wal_from "$timeline" "$place") 2> /dev/null
 }
 low=1
-high=$(printf '%s\n' "$files" | wc -l)
+count=$(printf '%s\n' "$files" | wc -l)
+high=$count
 while [ "$low" -lt "$high" ]; do
     middle=$(((low + high + 1) / 2))
     if dump "$middle" -n 1 > /dev/null; then low=$middle; else high=$((middle - 1)); fi
 done
 end=$(dump "$low" | sed -n 's/.*lsn: \([^,]*\),.*/\1/p' | tail -n 1)
+# The search can mistake a damaged file for an unused one. Records in the files after it reveal that. The file
+# itself is then tried again, because a running member may have written it since.
+for later in $(seq $((low + 2)) "$count" | head -n 8); do
+    if dump "$later" -n 1 && ! dump $((low + 1)) -n 1; then end=; fi > /dev/null
+done
 # The WAL cannot end before its last checkpoint. If it seems to, a file is damaged and the end is unknown.
 [ -z "$end" ] || [ $(place "$end") -ge $(place "$start") ] || end=
 [ -z "$end" ] || echo "end $end"
@@ -78,10 +85,16 @@ start=${1:-$start}
 
 # The files that recovery would replay from the start position. The segment in which a timeline ends is taken
 # from the next timeline, which has a copy of it: the older file may be absent, renamed to .partial, or continue
-# with records that this member never replayed.
+# with records that this member never replayed. After PITR to a point before an earlier promotion, the history
+# is not in ascending order, so a timeline ends no later than any timeline after it.
 replayed_files() {
     began=$start
-    { awk '$1 ~ /^[0-9]+$/ { print $1, $2 }' "$history"; echo "$timeline 7FFFFFFF/0"; } |
+    limit=7FFFFFFF/0
+    { awk '$1 ~ /^[0-9]+$/ { print $1, $2 }' "$history"; echo "$timeline $limit"; } | tac |
+        while read -r number left; do
+            [ $(place "$left") -ge $(place "$limit") ] || limit=$left
+            echo "$number $limit"
+        done | tac |
         while read -r number left; do
             [ $(place "$left") -gt $(place "$began") ] || continue
             wal_files "$number" | awk -v first="$(segment "$number" "$began")" \
@@ -99,7 +112,7 @@ if [ $(place "$start") -lt $(place "$branch") ] && links=$(mktemp -d); then
     cd "$links"
 fi
 # pg_waldump reports the normal end of the WAL as an error too, so its status proves nothing. The count is
-# complete only if it reached the last record.
+# complete only if it reached the last record that was found above.
 timeout 25 pg_waldump $(wal_from "$timeline" "$start") 2> /dev/null |
     awk -v skip="${2:-0}" -v last_record="lsn: $end," '
     index($0, last_record) { complete = 1 }
