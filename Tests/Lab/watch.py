@@ -90,7 +90,14 @@ class Server:
                 start_new_session=True)
             self.follower = follower
             for line in follower.stdout:
-                since = max(since, self.heard.take(json.loads(line)) + 0.001)
+                try:
+                    event = json.loads(line)
+                except json.JSONDecodeError:
+                    # `docker exec` prints some of its errors on standard output, and a server that
+                    # loses power can cut a line short.
+                    print(f"{self.container}: not an event: {line.strip()}", file=sys.stderr)
+                    continue
+                since = max(since, self.heard.take(event) + 0.001)
             follower.wait()
             # The server is off, or its engine starts.
             stopping.wait(0.3)

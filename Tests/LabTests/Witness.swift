@@ -32,6 +32,6 @@ final class Witness {
                 as? [String: Any],
             let stops = json["stops"] as? [Any], let violations = json["violations"] as? [Any]
         else { throw LabFailure("the witness said \(outcome.text)") }
-        return Testimony(violations: violations.isEmpty ? "" : outcome.output, stops: stops.count)
+        return Testimony(violations: violations.isEmpty ? "" : outcome.text, stops: stops.count)
     }
 }
