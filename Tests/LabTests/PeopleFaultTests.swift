@@ -112,11 +112,7 @@ extension LabTests.FaultTests {
             let path = try staging.target.write()
             let outcome = try staging.apply(at: .act(": recreate on")) { _ in
                 let unlock = try Matriarch.run("unlock", path, "--yes-i-checked", "lab")
-                // If the recreation outlasts unlock's wait, it keeps the lock until it ends.
-                let isRecreating =
-                    unlock.status == 3
-                    && unlock.text.contains("commands from the earlier apply are still running")
-                guard unlock.status == 0 || isRecreating else { throw LabFailure(unlock.text) }
+                guard unlock.status == 0 else { throw LabFailure(unlock.text) }
             }
             #expect(outcome.status == 4, "\(outcome.text)")
             #expect(outcome.text.contains("the lock on node-1 was lost"), "\(outcome.text)")
