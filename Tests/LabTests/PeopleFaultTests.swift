@@ -111,7 +111,15 @@ extension LabTests.FaultTests {
         try Staging.stage("unlock of a running apply") { staging in
             let path = try staging.target.write()
             let outcome = try staging.apply(at: .act(": recreate on")) { _ in
-                let unlock = try Matriarch.run("unlock", path, "--yes-i-checked", "lab")
+                // The lock is not free until the recreation that is already running has finished.
+                var unlock = try Matriarch.run("unlock", path, "--yes-i-checked", "lab")
+                try Lab.until("the apply's running command has finished") {
+                    guard unlock.status == 3, unlock.text.contains("are still running there"),
+                        !unlock.text.contains("was not released")
+                    else { return true }
+                    unlock = try Matriarch.run("unlock", path, "--yes-i-checked", "lab")
+                    return false
+                }
                 guard unlock.status == 0 else { throw LabFailure(unlock.text) }
             }
             #expect(outcome.status == 4, "\(outcome.text)")
