@@ -65,8 +65,8 @@ class AbandonedWALTests(unittest.TestCase):
         segments = [leader.sql(f"select pg_walfile_name('{position}')") for position in positions]
         leader.wait_until_archived()
 
-        def fetched(branch):
-            history = f"1\t{branch}\tno recovery target specified\n\n2\t1/0\tno recovery target specified\n"
+        def fetched(branch, next_branch="1/0"):
+            history = f"1\t{branch}\tno recovery target specified\n\n2\t{next_branch}\tno recovery target specified\n"
             (replica.data / "pg_wal/00000003.history").write_text(history, encoding="utf-8")
             results = []
             for segment in segments:
@@ -78,6 +78,8 @@ class AbandonedWALTests(unittest.TestCase):
             f"Not fetching {segment}, because a failover ended its timeline at {positions[1]}."
             for segment in segments[1:]])
         self.assertEqual(fetched(passed), ["fetched"] * 3)
+        # After PITR to a point before the first promotion.
+        self.assertEqual(fetched("1/0", next_branch=positions[1]), fetched(positions[1]))
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ import re
 import subprocess
 import unittest
 
-from archive_lab import PATIENCE, PROJECT, Member, new_folder
+from archive_lab import PATIENCE, PROJECT, Member, new_folder, wait_for
 from test_database import OWNER
 
 SCRIPT = PROJECT / "Sources/Core/Parts/Postgres/Rollout/data_copy.sh"
@@ -24,7 +24,8 @@ def segment(timeline, position):
 
 class DataCopyTests(unittest.TestCase):
     """A member that was promoted twice. It has two commits on the first timeline and two on the second. No commit
-    comes after the position `quiet`, on the second timeline. `crashed` is a copy of its data after a crash."""
+    comes after the position `quiet`, on the second timeline. `base` is a copy of its data from before those commits,
+    and `crashed` is a copy after a crash."""
 
     @classmethod
     def setUpClass(cls):
@@ -33,6 +34,10 @@ class DataCopyTests(unittest.TestCase):
         member.create()
         member.sql("alter system set archive_command = 'true'", "alter system set wal_keep_size = '100MB'",
                    "alter system reset restore_command", "select pg_reload_conf()", "create table film (id int, title text)")
+        member.stop_server("fast")
+        cls.base = cls.folder / "base"
+        subprocess.run(["cp", "-a", member.data, cls.base], check=True)
+        member.run_server()
         cls.first = member.sql(POSITION)
         cls.old_file = segment(1, member.sql(FILLER, POSITION, FILLER))
         member.sql(COMMIT, FILLER, COMMIT)
@@ -152,6 +157,26 @@ class DataCopyTests(unittest.TestCase):
         for file in list(self.wal.glob("00000003" + "?" * 16)):
             file.rename(self.wal / f"00000004{file.name[8:]}")
         self.assertEqual(self.count(self.first), (4, True))
+
+    def test_timelines_that_a_point_in_time_recovery_has_undone_are_left_out(self):
+        restored = Member(self.folder, "restored", port=0)
+        subprocess.run(["cp", "-a", self.base, restored.data], check=True)
+        with open(restored.data / "postgresql.auto.conf", "a", encoding="utf-8") as file:
+            file.write(f"restore_command = 'cp {self.wal}/%f %p'\nrecovery_target_lsn = '{self.first}'\n"
+                       "recovery_target_action = promote\n")
+        subprocess.run(["touch", restored.data / "recovery.signal"], **OWNER, check=True)
+        restored.run_server()
+        try:
+            wait_for("the recovery has ended", lambda: restored.sql("select pg_is_in_recovery()") == "f")
+            restored.sql(COMMIT)
+        finally:
+            restored.stop_server("fast")
+        self.data = restored.data
+        history = re.findall(r"^(\d)\t(\S+)", (self.data / "pg_wal/00000004.history").read_text(), re.MULTILINE)
+        self.assertEqual([timeline for timeline, _ in history], ["1", "2", "3"])
+        facts = self.read(self.first, "0")
+        self.assertEqual(facts["branch"], f"1 {history[-1][1]}")
+        self.assertEqual((facts["commits"], "unread" in facts), ("1", False))
 
     def test_preallocated_files_change_nothing(self):
         """Without a file name, pg_waldump takes the segment size from the file that is listed first."""

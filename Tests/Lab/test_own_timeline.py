@@ -113,6 +113,15 @@ class OwnTimelineTests(unittest.TestCase):
         self.assertRegex(outcome.stderr,
                          "^The data left timeline 1 at .*, but the plan expected WAL up to ")
 
+    def test_data_that_was_restored_to_an_earlier_point_is_noticed(self):
+        member = self.copy("parted")
+        (member.data / "pg_wal/00000004.history").write_text("1\t0/10000000\n\n2\t1/0\n\n3\t0/900000\n")
+        (member.data / "pg_wal/000000040000000000000009").touch()
+        self.assertEqual(self.program(member, "own_timeline", "check", "1", "0/900000").returncode, 0)
+        outcome = self.program(member, "own_timeline", "check", "1", "0/A00000")
+        self.assertEqual((outcome.returncode, outcome.stderr),
+                         (1, "The data left timeline 1 at 0/900000, but the plan expected WAL up to 0/A00000.\n"))
+
     def test_the_kept_one_leads_with_its_own_rows_and_others_follow(self):
         kept = self.copy("kept")
         chosen = self.begin(kept, "copy")

@@ -73,6 +73,35 @@ struct DataCopyCommandTests {
         #expect(try scratch.calls().last?.hasPrefix("-p pg_wal -s 0/6000100 ") == true)
     }
 
+    @Test(
+        "after PITR to a point before a promotion, the old data has WAL that the restored data lacks",
+        arguments: Shell.different, ["0/4002708", "0/04002708"])
+    func pointInTimeRecovery(shell: Shell, target: String) throws {
+        let scratch = try data(born: "", writing: "text")
+        try scratch.write(
+            "1\t0/10000000\n\n2\t1/A0\n\n3\t\(target)\n", to: "pg_wal/00000004.history")
+        try scratch.write("text", to: "pg_wal/000000040000000000000006")
+        let restored = try read(scratch, shell)
+        #expect(restored.branches == [DataCopy.Branch(timeline: 1, end: 0x4002708)])
+
+        let undone = DataCopy.Span(timeline: 1, start: 0x4002708)
+        #expect(DataCopy(timeline: 1, end: 0x5000000).beyond(restored) == undone)
+        let promoted = DataCopy(
+            timeline: 2, branches: [DataCopy.Branch(timeline: 1, end: 0x1000_0000)],
+            end: 0x2000_0000)
+        #expect(promoted.beyond(restored) == undone)
+        #expect(restored.beyond(promoted) == DataCopy.Span(timeline: 4, start: 0x4002708))
+        #expect(DataCopy(timeline: 1, end: 0x4000000).beyond(restored) == nil)
+    }
+
+    @Test("a timeline that was left where it began is not listed", arguments: Shell.different)
+    func emptyTimeline(shell: Shell) throws {
+        let scratch = try data(born: "", writing: "text")
+        try scratch.write("1\t0/4002708\n\n2\t0/4002708\n", to: "pg_wal/00000003.history")
+        try scratch.write("text", to: "pg_wal/000000030000000000000006")
+        #expect(try read(scratch, shell).branches == [DataCopy.Branch(timeline: 1, end: 0x4002708)])
+    }
+
     @Test("a log with a disk of its own tells of that disk, too", arguments: Shell.different)
     func disks(shell: Shell) throws {
         let scratch = try data(born: "", writing: "text")

@@ -357,7 +357,10 @@ is_abandoned() { # NAME
     for newest in "$PGDATA"/pg_wal/*.history; do :; done
     [ -e "$newest" ] || return
     timeline=$((0x${1%????????????????}))
-    branch=$(awk -v timeline=$timeline '$1 == timeline { print $2 }' "$newest")
+    # After PITR to a point before a promotion, a later line of the history has the earlier position.
+    branch=$(awk -v timeline=$timeline '$1 == timeline { found = 1 } found && $1 ~ /^[0-9]+$/ { print $2 }' "$newest" |
+        while read -r position; do say "$((0x${position%/*} << 32 | 0x${position#*/})) $position"; done |
+        sort -n | sed -n '1s/.* //p')
     [ "$branch" ] && first=$(segment_of "$branch") && [ ! "${1#????????}" \< "$first" ] || return
     # A replica that is already past the branch point ignores that history, and stays on its timeline.
     programs

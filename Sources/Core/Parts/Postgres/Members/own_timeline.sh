@@ -17,7 +17,10 @@ history() { printf 'pg_wal/%08X.history' "$1"; }
 # Where the newest timeline has left the one that it was chosen by. Data of a later one has passed that.
 check() { # TIMELINE PLACE
     newest=$(ls pg_wal/ | grep -E '^[0-9A-F]{24}$' | cut -c 1-8 | sort -u | tail -n 1)
-    left=$(awk -v timeline="$1" '$1 == timeline { print $2 }' "$(history $((0x$newest)))" 2>/dev/null)
+    # After PITR to a point before a promotion, a later line of the history has the earlier position.
+    left=$(awk -v timeline="$1" '$1 == timeline { found = 1 } found && $1 ~ /^[0-9]+$/ { print $2 }' \
+        "$(history $((0x$newest)))" 2>/dev/null |
+        while read -r position; do echo "$(place "$position") $position"; done | sort -n | sed -n '1s/.* //p')
     if [ -z "$left" ]; then
         fail "The data was never on timeline $1, but the plan expected that timeline."
     elif [ "$(place "$left")" -lt "$(place "$2")" ]; then

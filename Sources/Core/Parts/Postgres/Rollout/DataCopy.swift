@@ -3,7 +3,7 @@ package struct DataCopy: Equatable, Sendable {
     /// Given by initdb: data of another one is of another cluster.
     package var system = ""
     package var timeline = 1
-    /// The timelines before, each with the place in the log where it was left.
+    /// The earlier timelines that it has followed, each with the position where it was left, in ascending order.
     var branches: [Branch] = []
     /// When its timelines began, as far as its log still tells. Two promotions at one place make two
     /// timelines of one number.

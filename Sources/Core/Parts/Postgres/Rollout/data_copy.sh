@@ -57,49 +57,52 @@ done
 [ -z "$end" ] || [ $(place "$end") -ge $(place "$start") ] || end=
 [ -z "$end" ] || echo "end $end"
 
+# The earlier timelines that this data has followed, one per line: NUMBER BEGAN LEFT. After PITR to a point before
+# an earlier promotion, the history file still lists the timelines that began after that point, and its positions
+# are not in ascending order. The data has nothing of those timelines: it left the one before them at that point.
 history=pg_wal/$newest.history
+ancestors=$([ ! -s "$history" ] || awk '
+    function padded(hex) { return substr("00000000" hex, length(hex) + 1) }
+    function sortable(position, half) { split(position, half, "/"); return padded(half[1]) padded(half[2]) }
+    BEGIN { left[0] = "0/0" }
+    $1 ~ /^[0-9]+$/ {
+        number[++count] = $1
+        while (count > 1 && sortable(left[count - 1]) >= sortable($2)) count--
+        left[count] = $2
+    }
+    END { for (line = 1; line <= count; line++) print number[line], left[line - 1], left[line] }' "$history") || exit 1
 branch=0/0
-if [ -s "$history" ]; then
-    awk '$1 ~ /^[0-9]+$/ { print "branch", $1, $2 }' "$history"
-    # Each timeline after the first: its number, where it began, and where it was left.
-    awk -v now="$timeline" -v end="$end" '
-        $1 ~ /^[0-9]+$/ { if (left) print $1, left, $2; left = $2 }
-        END { print now, left, end ? end : left }' "$history" | tail -n 8 |
+if [ -n "$ancestors" ]; then
+    branch=${ancestors##* }
+    printf '%s\n' "$ancestors" | awk '{ print "branch", $1, $3 }'
+    # Each timeline after the first.
+    printf '%s\n' "$ancestors" "$timeline $branch ${end:-$branch}" | sed 1d | tail -n 8 |
         while read -r number began left; do
             [ ! -e "pg_wal/$(segment "$number" "$began")" ] ||
                 # Before PostgreSQL 17 the time ends the line.
                 pg_waldump -n 20 $(wal_from "$number" "$began") 2> /dev/null |
                 sed -n "s/.*END_OF_RECOVERY.* time \([^;]*\).*/birth $number \1/p" | head -n 1
             # Its first file begins with the timeline before, and its last may not be full.
-            ls pg_wal/ | awk -v first="$(segment "$number" "$began")" \
-                -v last="$(segment "$number" "$left")" \
-                'length($0) == 24 && $0 "" > first "" && $0 "" < last ""' | tail -n 64 |
+            wal_files "$number" | awk -v first="$(segment "$number" "$began")" \
+                -v last="$(segment "$number" "$left")" '$0 "" > first "" && $0 "" < last ""' | tail -n 64 |
                 while read -r name; do
                     echo "segment $name $(head -c 65536 "pg_wal/$name" | cksum)"
                 done
         done
-    branch=$(awk '$1 ~ /^[0-9]+$/ { left = $2 } END { print left }' "$history")
     [ $(place "$start") -gt $(place "$branch") ] || start=$branch
 fi
 start=${1:-$start}
 
 # The files that recovery would replay from the start position. The segment in which a timeline ends is taken
 # from the next timeline, which has a copy of it: the older file may be absent, renamed to .partial, or continue
-# with records that this member never replayed. After PITR to a point before an earlier promotion, the history
-# is not in ascending order, so a timeline ends no later than any timeline after it.
+# with records that this member never replayed.
 replayed_files() {
-    began=$start
-    limit=7FFFFFFF/0
-    { awk '$1 ~ /^[0-9]+$/ { print $1, $2 }' "$history"; echo "$timeline $limit"; } | tac |
-        while read -r number left; do
-            [ $(place "$left") -ge $(place "$limit") ] || limit=$left
-            echo "$number $limit"
-        done | tac |
-        while read -r number left; do
-            [ $(place "$left") -gt $(place "$began") ] || continue
+    printf '%s\n' "$ancestors" "$timeline $branch 7FFFFFFF/0" |
+        while read -r number began left; do
+            [ $(place "$left") -gt $(place "$start") ] || continue
+            [ $(place "$began") -gt $(place "$start") ] || began=$start
             wal_files "$number" | awk -v first="$(segment "$number" "$began")" \
                 -v after="$(segment "$number" "$left")" '$0 "" >= first "" && $0 "" < after ""'
-            began=$left
         done
 }
 # pg_waldump reads only one timeline, so those files are linked under the names of the current one.
