@@ -70,8 +70,13 @@ enum Lab {
         guard outcome.status == 0 else { throw LabFailure("\(method) \(url): \(outcome.text)") }
     }
 
+    /// Seconds to wait for a login. All servers share the cores of one machine, so a test that keeps
+    /// them busy can delay a login by several seconds.
+    static let connectTimeout = 30
+
     static func sql(
-        _ statement: String, host: String, port: Int = 5000, database: String = "postgres"
+        _ statement: String, host: String, port: Int = 5000, database: String = "postgres",
+        connectTimeout: Int = Lab.connectTimeout
     ) throws -> String {
         let outcome = try run(
             "psql",
@@ -80,7 +85,8 @@ enum Lab {
                 "-d", database, "-c", statement,
             ],
             environment: [
-                "PGPASSWORD": try secrets()["PGPASSWORD_SUPERUSER"] ?? "", "PGCONNECT_TIMEOUT": "3",
+                "PGPASSWORD": try secrets()["PGPASSWORD_SUPERUSER"] ?? "",
+                "PGCONNECT_TIMEOUT": "\(connectTimeout)",
             ])
         guard outcome.status == 0 else { throw LabFailure("\(statement): \(outcome.text)") }
         return outcome.output.trimmingCharacters(in: .whitespacesAndNewlines)
