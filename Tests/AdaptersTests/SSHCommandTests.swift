@@ -19,8 +19,10 @@ struct SSHCommandTests {
         nodes = SSHNodes([server.node()], as: server.user(), limits: limits)
     }
 
+    /// The default limit only ends a test that hangs. While the other tests run, a transfer of many
+    /// megabytes can take more than a minute.
     private func ask(
-        _ text: String, input: Script.Input = .none, limit: Duration = .seconds(60)
+        _ text: String, input: Script.Input = .none, limit: Duration = .seconds(300)
     ) async throws -> CommandResult {
         try await nodes.ask(Query(Script(text, input: input, limit: limit)), on: "one")
     }
