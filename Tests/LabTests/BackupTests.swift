@@ -133,6 +133,8 @@ extension LabTests {
             Thread.sleep(forTimeInterval: 20)
             var random = SystemRandomNumberGenerator()
             let count = Faults.areAllWanted ? 100 : 4
+            // While four restores run at once, a login can take more than the default three seconds.
+            let connectTimeout = 30
             for round in 0..<count / 4 {
                 // Or each round would replay more of the log than the one before.
                 if round > 0 {
@@ -143,7 +145,8 @@ extension LabTests {
                     let back = Double.random(in: 1...15, using: &random)
                     let moment = try Lab.sql(
                         "SELECT to_char((clock_timestamp() - interval '\(back) s') AT TIME ZONE 'UTC',"
-                            + " 'YYYY-MM-DD\"T\"HH24:MI:SS.US\"Z\"')", host: Self.host)
+                            + " 'YYYY-MM-DD\"T\"HH24:MI:SS.US\"Z\"')", host: Self.host,
+                        connectTimeout: connectTimeout)
                     let name = "random-\(round)-\(number)"
                     let child = try Matriarch.start(
                         [
@@ -157,14 +160,14 @@ extension LabTests {
                     let place = try Self.place(of: outcome.output)
                     let last = try Lab.sql(
                         "SELECT CASE WHEN count(*) = max(number) THEN max(number) END FROM counted",
-                        host: place.host, port: place.port)
+                        host: place.host, port: place.port, connectTimeout: connectTimeout)
                     let number = try #require(Int(last), "rows are missing before \(last)")
                     // A row is committed after it began, and before the next one begins.
                     let isExact = try Lab.sql(
                         """
                         SELECT (SELECT began FROM counted WHERE number = \(number)) <= '\(moment)'
                            AND (SELECT began FROM counted WHERE number = \(number + 2)) > '\(moment)'
-                        """, host: Self.host)
+                        """, host: Self.host, connectTimeout: connectTimeout)
                     #expect(isExact == "t", "\(moment): the copy ends with row \(number)")
                     _ = try restore(manifest, "--remove", name)
                 }

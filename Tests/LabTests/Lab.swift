@@ -70,13 +70,9 @@ enum Lab {
         guard outcome.status == 0 else { throw LabFailure("\(method) \(url): \(outcome.text)") }
     }
 
-    /// Seconds to wait for a login. All servers share the cores of one machine, so a test that keeps
-    /// them busy can delay a login by several seconds.
-    static let connectTimeout = 30
-
     static func sql(
         _ statement: String, host: String, port: Int = 5000, database: String = "postgres",
-        connectTimeout: Int = Lab.connectTimeout
+        connectTimeout: Int = 3
     ) throws -> String {
         let outcome = try run(
             "psql",

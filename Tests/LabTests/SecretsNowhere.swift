@@ -66,7 +66,7 @@ extension LabTests {
                 ["-XAtq", "-h", "172.30.0.11", "-p", "5000", "-U", "postgres", "-c", "select 7"],
                 environment: [
                     "PGPASSWORD": environment["PGPASSWORD_SUPERUSER"] ?? "",
-                    "PGCONNECT_TIMEOUT": "\(Lab.connectTimeout)",
+                    "PGCONNECT_TIMEOUT": "5",
                 ])
             #expect(isUp.output == "7\n", "\(isUp.errors)")
         }

@@ -87,9 +87,7 @@ extension LabTests {
         }
 
         private static func takesWrites(_ host: String) throws -> Bool {
-            // An attempt that hangs on a dead server must not add much to the measured outage.
-            let answer = try? Lab.sql(
-                "CREATE TEMPORARY TABLE try_it (); SELECT 1", host: host, connectTimeout: 3)
+            let answer = try? Lab.sql("CREATE TEMPORARY TABLE try_it (); SELECT 1", host: host)
             return answer == "1"
         }
     }
