@@ -19,10 +19,8 @@ struct SSHCommandTests {
         nodes = SSHNodes([server.node()], as: server.user(), limits: limits)
     }
 
-    /// The default limit only ends a test that hangs. While the other tests run, a transfer of many
-    /// megabytes can take more than a minute.
     private func ask(
-        _ text: String, input: Script.Input = .none, limit: Duration = .seconds(300)
+        _ text: String, input: Script.Input = .none, limit: Duration = .seconds(60)
     ) async throws -> CommandResult {
         try await nodes.ask(Query(Script(text, input: input, limit: limit)), on: "one")
     }
@@ -184,7 +182,10 @@ struct SSHCommandTests {
         await #expect(
             throws: NoAnswer.unknownOutcome(
                 "one: the command wrote more than 64 MiB, and the rest was not read")
-        ) { try await ask("exec cat /dev/zero") }
+        ) {
+            // While the other tests run, reading 64 MiB can take more than a minute.
+            try await ask("exec cat /dev/zero", limit: .seconds(300))
+        }
         let result = try await ask("echo still here")
         #expect(String(decoding: result.output, as: UTF8.self) == "still here\n")
         await nodes.shutdown()

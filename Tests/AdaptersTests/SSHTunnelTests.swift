@@ -16,14 +16,13 @@ struct SSHTunnelTests {
         nodes = SSHNodes([server.node()], as: server.user())
     }
 
-    private func get(
-        _ socket: String, _ path: String = "/", seconds: Int = 30
-    ) async -> Result<String, CommandFailed> {
+    private func get(_ socket: String, _ path: String = "/") async -> Result<String, CommandFailed>
+    {
         await BlockingWork.shared.run {
             Result { () throws(CommandFailed) in
                 do {
                     return try run([
-                        "/usr/bin/curl", "-sS", "--max-time", "\(seconds)", "--unix-socket", socket,
+                        "/usr/bin/curl", "-sS", "--max-time", "30", "--unix-socket", socket,
                         "http://there\(path)",
                     ])
                 } catch { throw CommandFailed(text: "\(error)") }
@@ -55,7 +54,7 @@ struct SSHTunnelTests {
     func big() async throws {
         let web = try EchoingWeb("big", padding: 10 << 20)
         let path = try await nodes.tunnel(to: "127.0.0.1", port: web.port, on: "one")
-        let body = try await get(path, seconds: 300).get()
+        let body = try await get(path).get()
         #expect(body.utf8.count == (10 << 20) + "big /".utf8.count)
         await nodes.shutdown()
         withExtendedLifetime(web) {}
