@@ -33,8 +33,9 @@ func tests(
     excluding excluded: [String] = []
 ) -> Target {
     .testTarget(
-        name: "\(subject)Tests", dependencies: ["TestProcesses"] + dependencies, exclude: excluded,
-        resources: resources, swiftSettings: plain)
+        name: "\(subject)Tests", dependencies: ["TestProcesses"] + dependencies,
+        path: "Tests/Unit/\(subject)Tests", exclude: excluded, resources: resources,
+        swiftSettings: plain)
 }
 
 /// What a simulated world is made of: everything but the adapters, which it stands in for.
@@ -131,21 +132,22 @@ let package = Package(
             ]),
 
         // Programs that tests run, and threads for tests that wait for them.
-        .target(name: "TestProcesses", path: "Tests/TestProcesses", swiftSettings: strict),
+        .target(name: "TestProcesses", path: "Tests/Support/TestProcesses", swiftSettings: strict),
         // Clusters as declared, and servers that match them, for tests.
         .target(
-            name: "TestCluster", dependencies: ["Core", "LibCrypto"], path: "Tests/TestCluster",
+            name: "TestCluster", dependencies: ["Core", "LibCrypto"],
+            path: "Tests/Support/TestCluster",
             swiftSettings: strict),
         // A real sshd for tests, and a way to it that can be cut.
         .target(
             name: "TestSSHServer",
             dependencies: ["Adapters", "Core", "TestProcesses"],
-            path: "Tests/TestSSHServer", exclude: ["agent.py", "rude.py", "ssh.py"],
+            path: "Tests/Support/TestSSHServer", exclude: ["agent.py", "rude.py", "ssh.py"],
             swiftSettings: strict),
         // A misbehaving web server for tests.
         .target(
             name: "TestWebServer", dependencies: ["TestProcesses"],
-            path: "Tests/TestWebServer", exclude: ["server.py"],
+            path: "Tests/Support/TestWebServer", exclude: ["server.py"],
             swiftSettings: strict),
         .executableTarget(
             name: "matriarch",
@@ -155,12 +157,7 @@ let package = Package(
             ],
             swiftSettings: strict),
         // The program as a process: streams, exit codes, files.
-        .testTarget(
-            name: "ProgramTests",
-            dependencies: [
-                "matriarch", "Adapters", "Core", "TestSSHServer", "TestProcesses", "TestWebServer",
-            ],
-            swiftSettings: plain),
+        tests(of: "Program", ["matriarch", "Adapters", "Core", "TestSSHServer", "TestWebServer"]),
         // Times the planner alone; `make bench` runs it.
         .executableTarget(
             name: "planning-bench", dependencies: ["Core", "TestCluster"],
@@ -168,23 +165,19 @@ let package = Package(
         // The program against real servers. Needs the lab: `make lab-test`.
         .testTarget(
             name: "LabTests", dependencies: ["CLockstep", "LibYAML", "TestProcesses"],
-            exclude: ["ten-mistakes.yaml"],
-            swiftSettings: plain),
+            path: "Tests/Drills", exclude: ["ten-mistakes.yaml"], swiftSettings: plain),
         .target(name: "CLockstep", path: "Tests/Lab/CLockstep"),
         // What every parser promises of every input; and the kept inputs, held to it.
         .target(
             name: "FuzzProperties",
             dependencies: ["Core", "LibYAML"],
             path: "Tests/Fuzz/Properties", swiftSettings: strict),
-        .testTarget(
-            name: "FuzzTests", dependencies: ["FuzzProperties"], swiftSettings: plain),
+        tests(of: "Fuzz", ["FuzzProperties"]),
         // Plans performed in a simulated world, by seed: `make simulate`.
         .executableTarget(
             name: "simulate", dependencies: simulation, path: "Tests/Simulation",
             exclude: ["README.md", "mutants.md"], swiftSettings: strict),
-        .testTarget(
-            name: "SimulationTests", dependencies: ["simulate", "TestCluster"] + simulation,
-            swiftSettings: plain),
+        tests(of: "Simulation", ["simulate", "TestCluster"] + simulation),
     ]
 )
 

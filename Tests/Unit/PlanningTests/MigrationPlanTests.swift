@@ -1,0 +1,150 @@
+@testable import Core
+import Foundation
+import TestCluster
+import TestProcesses
+import Testing
+
+@Suite("A migration's plans")
+struct MigrationPlanTests {
+    private var world: World
+    private var survey: MigrationSurvey
+
+    init() throws {
+        world = World.three {
+            let migration = Migration(source: "old")
+            $0.components.add(Pooler(image: ImageReference("pgbouncer:1.26.2"), nodes: ["node-1"]))
+            $0.components.add(migration)
+            migration.add(to: &$0.postgres)
+        }
+        try world.observeConverged()
+        world.observed.configuration = .known(world.desired.postgres.configuration)
+        let file = Checkout.root.appending(path: "Tests/Fuzz/corpus/migration/survey")
+        survey = try MigrationSurvey(output: Array(try Data(contentsOf: file)))
+    }
+
+    private func plan(_ aim: MigrationGoal.Aim, accepting: Set<Hazard> = []) throws -> Plan {
+        var observed = world.observed
+        observed.migration = .known(survey)
+        let request = MigrationRequest(
+            try #require(world.desired.migration), in: world.desired, secrets: Secrets())
+        return try Planner.propose(
+            desired: world.desired, secrets: nil, observed: observed,
+            goal: .migration(MigrationGoal(aim, request)),
+            options: PlanOptions(accepting: accepting)
+        ).plan
+    }
+
+    private func verbs(_ plan: Plan) -> [MigrationStep.Verb] {
+        plan.steps.compactMap { ($0.action.task as? MigrationStep)?.verb }
+    }
+
+    @Test("each change to the source is a step, and the replica identity is a hazard")
+    mutating func start() throws {
+        #expect(verbs(try plan(.following)) == [])
+        (survey.state, survey.replication) = (nil, nil)
+        survey.source?.hasMigration = false
+        survey.source?.keyless = ["public.log"]
+        survey.logins?.pending = ["app"]
+        let plan = try plan(.following)
+        #expect(verbs(plan) == [.load, .identify, .shareLogins, .publish, .subscribe])
+        #expect(plan.hazards == [.replicaIdentity])
+    }
+
+    @Test("all obstacles are named at once, and nothing is planned")
+    mutating func obstacles() throws {
+        (survey.state, survey.replication) = (nil, nil)
+        survey.source?.walLevel = "replica"
+        survey.source?.canReplicate = false
+        survey.source?.rowSecurity = ["public.notes"]
+        survey.source?.incomparable = ["public.events"]
+        survey.source?.unlogged = ["public.cache"]
+        survey.source?.largeObjects = 2
+        survey.source?.missingExtensions = ["aws_s3"]
+        survey.source?.unknownRoles = ["legacy"]
+        let plan = try plan(.following)
+        #expect(plan.steps.isEmpty)
+        #expect(
+            plan.blockers.map(\.seen) == [
+                "wal_level is replica", "the role cannot start replication",
+                "it has the schema matriarch_migration", "row security hides rows of public.notes",
+                "rows cannot be identified in public.events",
+                "replication skips the unlogged tables public.cache", "it has 2 large objects",
+                "the cluster's image lacks the extensions aws_s3",
+                "the cluster has no equivalent for the roles legacy",
+            ])
+    }
+
+    @Test("a cutover holds the pooler's clients, and needs a proof from this leader's timeline")
+    mutating func cutover() throws {
+        let plan = try plan(.cutOver)
+        #expect(verbs(plan) == [.prepareRollback, .prepareSwitch, .cutover])
+        #expect(plan.hazards == [])
+        #expect(plan.steps.map(\.holds.count) == [0, 0, 1])
+        survey.cluster.timeline += 1
+        #expect(
+            try self.plan(.cutOver).blockers.map(\.seen) == [
+                "the cluster's leader has changed since the last proof"
+            ])
+    }
+
+    @Test("without a subscription at the source, the cutover and the rollback each need consent")
+    mutating func noRollback() throws {
+        #expect(verbs(try plan(.cutOver, accepting: [.noRollback])) == [.prepareSwitch, .cutover])
+        survey.source?.canSubscribe = false
+        #expect(try plan(.cutOver).hazards == [.noRollback])
+        survey.state?.writer = .cluster
+        #expect(
+            verbs(try plan(.rolledBack, accepting: [.dataLoss])) == [.prepareSwitch, .rollback])
+        survey.replication?.slot = nil
+        #expect(verbs(try plan(.rolledBack)) == [.abandon])
+        #expect(try plan(.rolledBack).hazards == [.dataLoss])
+    }
+
+    @Test("a rollback after a failed proof needs consent to data loss")
+    mutating func rollbackAfterFailedProof() throws {
+        survey.state?.writer = .cluster
+        #expect(try plan(.rolledBack).hazards == [])
+        survey.state?.proof?.problems = ["the table public.film is missing in the source"]
+        #expect(try plan(.rolledBack).hazards == [.dataLoss])
+    }
+
+    @Test("finish also drops the rollback's slot on the replicas")
+    func finish() throws {
+        let plan = try plan(.finished)
+        let members = plan.steps.compactMap { ($0.action.task as? DropRollbackSlot)?.member }
+        #expect(members.count == 2 && !members.contains { $0 == world.observed.leader })
+        #expect(verbs(plan) == [.finish])
+    }
+
+    @Test("a switch that was interrupted after its commit is completed")
+    mutating func interrupted() throws {
+        survey.state?.writer = .cluster
+        #expect(try plan(.cutOver).isEmpty)
+        survey.replication?.isSettled = false
+        #expect(verbs(try plan(.cutOver)) == [.settle])
+    }
+
+    @Test("the block cannot be removed before the end, and the pooler keeps its entry afterwards")
+    mutating func removal() throws {
+        world.desired.components[Migration.self] = nil
+        let look = try Planner.propose(
+            desired: world.desired, secrets: world.secrets, observed: world.observed)
+        let settings = look.blueprint.file("pooler/write.ini", on: "node-1")?.content.reveal() ?? ""
+        #expect(
+            settings.contains("\n\(world.desired.postgres.database) = host=haproxy port=5000\n"))
+        #expect(!settings.contains("write.route") && look.plan.blockers.isEmpty)
+        world.observed.write(
+            [MigrationRecord.note.file(MigrationRecord(database: "crm"))], on: "node-1")
+        #expect(try world.plan().blockers.map(\.code) == [.migrationUnfinished])
+    }
+
+    @Test("progress has a rate and a remaining time")
+    func progress() {
+        let first = CopyProgress(tablesLeft: 3, totalBytes: 1 << 30, copiedBytes: 0, seconds: 100)
+        var later = first
+        (later.copiedBytes, later.seconds) = (256 << 20, 108)
+        #expect(
+            later.line(since: first)
+                == "copied 256 MiB of 1.0 GiB, 3 tables left, 32 MiB/s, about 24s remaining")
+    }
+}
