@@ -88,6 +88,7 @@ struct SavedObservationTests {
                 made: 1_764_000_000, digests: ["sha256:00ff"])
             return node
         }
+        whole.upgrade = ObservedUpgrade(survey: .unreachable("no answer"))
         let now = SavedObservation(
             cluster: "shop", key: "00ff", observed: whole, madeAt: "2026-11-24T18:21:33Z")
         #expect(try SavedObservation(json: now.json()) == now)
