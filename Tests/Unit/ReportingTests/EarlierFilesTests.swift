@@ -162,4 +162,24 @@ struct EarlierFilesTests {
             X509Certificate.all(in: try text(release, "authority.crt")).first)
         #expect(authority?.identifier == certificate.keyIdentifier)
     }
+
+    @Test(
+        "a release's secrets file and its records of an upgrade and a migration are read whole",
+        arguments: releases.filter { !["c4a6119", "715f83b"].contains($0) })
+    func records(release: String) throws {
+        func expectWhole<Record>(_ note: ServerNote<Record>) throws {
+            let path = note.path.replacing("state/", with: "records/")
+            let record = try JSONDecoder().decode(Record.self, from: Data(text(release, path).utf8))
+            let again = try JSONText.value(of: note.file(record).content.reveal().utf8)
+            #expect(lost(try value(release, path), again) == [])
+        }
+        try expectWhole(MigrationRecord.note)
+        try expectWhole(Rehearsal.note)
+        try expectWhole(UpgradeRecord.note)
+
+        let generated = try text(release, "generated.env")
+        let values = try SecretsFile(Array(generated.utf8)).values
+        let lines = values.map { SecretsFile.line(assigning: $1, to: $0).reveal() }
+        #expect(values.count >= 5 && lines.allSatisfy { generated.contains($0) })
+    }
 }
