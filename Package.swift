@@ -10,6 +10,14 @@ let strict: [SwiftSetting] = [
     .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
     .strictMemorySafety(),
     .treatAllWarnings(as: .error),
+    // These options are here, so that `make`, `swift build` and `swift test` share one incremental build. Each
+    // batch parses its whole module again, so a few large batches take less time than many small ones.
+    .unsafeFlags(
+        ["-driver-batch-size-limit", "200", "-index-ignore-system-modules"]
+            + ["-Xfrontend", "-gline-tables-only"],
+        .when(configuration: .debug)),
+    // This compiles faster than -O (docs/decisions/0018-one-library-components-and-an-engine.md).
+    .unsafeFlags(["-Osize"], .when(configuration: .release)),
 ]
 
 /// Tests of a release build run what is shipped, optimised, from code that only calls it: that code
@@ -21,10 +29,9 @@ let plain =
     ]
 
 func library(
-    _ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []
+    _ name: String, _ dependencies: [Target.Dependency], plugins: [Target.PluginUsage] = []
 ) -> Target {
-    .target(
-        name: name, dependencies: dependencies, resources: resources, swiftSettings: strict)
+    .target(name: name, dependencies: dependencies, swiftSettings: strict, plugins: plugins)
 }
 
 /// Tests of one library, or of one folder of `Core`.
@@ -72,43 +79,8 @@ let package = Package(
         tests(of: "LibCrypto", ["LibCrypto"]),
 
         // Manifest, observation, planning, execution, reports: all but the world itself.
-        library(
-            "Core", ["LibYAML", "LibCrypto"],
-            resources: [
-                .embedInCode("Import/kong.yml"),
-                .embedInCode("Import/supabase.yaml"),
-                .embedInCode("Parts/Backups/archive.sh"),
-                .embedInCode("Parts/Backups/current_logins.sql"),
-                .embedInCode("Parts/Backups/restore.sh"),
-                .embedInCode("Parts/Backups/restored_table.sh"),
-                .embedInCode("Parts/Migration/migration_copy.py"),
-                .embedInCode("Parts/Migration/migration_main.py"),
-                .embedInCode("Parts/Migration/migration_sides.py"),
-                .embedInCode("Parts/Migration/migration_survey.py"),
-                .embedInCode("Parts/Migration/migration_switch.py"),
-                .embedInCode("Parts/Pooler/pooler_route.sh"),
-                .embedInCode("Parts/Postgres/Database/dump_roles.py"),
-                .embedInCode("Parts/Postgres/Roles/catalog.sql"),
-                .embedInCode("Parts/Postgres/Roles/rights.sql"),
-                .embedInCode("Parts/Postgres/Database/compare_sorting.sh"),
-                .embedInCode("Parts/Postgres/Rollout/data_copy.sh"),
-                .embedInCode("Parts/Postgres/Database/database_dump.sh"),
-                .embedInCode("Parts/Postgres/Rollout/forget_aside.sh"),
-                .embedInCode("Parts/Postgres/Settings/load_settings.py"),
-                .embedInCode("Parts/Postgres/Members/own_timeline.sh"),
-                .embedInCode("Parts/Postgres/Settings/parameters.txt"),
-                .embedInCode("Parts/Postgres/Rollout/restored_data.sh"),
-                .embedInCode("Parts/Postgres/Rollout/set_aside.sh"),
-                .embedInCode("Parts/Postgres/Upgrade/previous_data.sh"),
-                .embedInCode("Parts/Postgres/Upgrade/replace_data.sh"),
-                .embedInCode("Parts/Postgres/Upgrade/upgrade_common.py"),
-                .embedInCode("Parts/Postgres/Upgrade/upgrade_cutover.py"),
-                .embedInCode("Parts/Postgres/Upgrade/upgrade_rehearsal.py"),
-                .embedInCode("Parts/Postgres/Upgrade/upgrade_steps.py"),
-                .embedInCode("Parts/Removal/removal.sh"),
-                .embedInCode("Parts/Servers/server_setup.sh"),
-                .embedInCode("Watching/source.sh"),
-            ]),
+        library("Core", ["LibYAML", "LibCrypto"], plugins: ["EmbedFiles"]),
+        .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/EmbedFiles"),
         tests(of: "Cluster", ["Core"]),
         tests(of: "Import", ["Core", "TestCluster"]),
         tests(of: "Manifest", ["Core", "LibYAML"], resources: [.copy("Scenarios")]),
@@ -157,7 +129,9 @@ let package = Package(
             ],
             swiftSettings: strict),
         // The program as a process: streams, exit codes, files.
-        tests(of: "Program", ["matriarch", "Adapters", "Core", "TestSSHServer", "TestWebServer"]),
+        tests(
+            of: "Program", ["matriarch", "Adapters", "Core", "TestSSHServer", "TestWebServer"],
+            excluding: ["ten-mistakes.yaml"]),
         // Times the planner alone; `make bench` runs it.
         .executableTarget(
             name: "planning-bench", dependencies: ["Core", "TestCluster"],
@@ -165,7 +139,7 @@ let package = Package(
         // The program against real servers. Needs the lab: `make lab-test`.
         .testTarget(
             name: "LabTests", dependencies: ["CLockstep", "LibYAML", "TestProcesses"],
-            path: "Tests/Drills", exclude: ["ten-mistakes.yaml"], swiftSettings: plain),
+            path: "Tests/Drills", swiftSettings: plain),
         .target(name: "CLockstep", path: "Tests/Lab/CLockstep"),
         // What every parser promises of every input; and the kept inputs, held to it.
         .target(

@@ -91,19 +91,3 @@ enum Ports {
         return output.split(separator: "\n").compactMap { Int($0) }
     }
 }
-
-/// What needs no server.
-@Suite struct ManifestMistakesTests {
-    @Test("11: ten mistakes must give ten located problems in one run")
-    func tenMistakes() throws {
-        let file = Repository.root.appending(path: "Tests/Drills/ten-mistakes.yaml").path
-        let outcome = try Matriarch.run("validate", file)
-        let errors = outcome.text.split(separator: "\n").filter { $0.contains(": error: ") }
-        #expect(outcome.status == 1)
-        #expect(errors.count == 10, "\(outcome.text)")
-        for error in errors {
-            let place = error.split(separator: ":").dropFirst().prefix(2)
-            #expect(place.allSatisfy { Int($0) != nil }, "no line and column: \(error)")
-        }
-    }
-}
