@@ -241,9 +241,8 @@ package struct Observer: ReadingSource {
             members: desired.membersByService(on: name), memberServices: desired.memberServices,
             beside: beside)
         // One packet of SSH carries it. What does not fit is asked afterwards.
-        var isTooLong: Bool {
-            ShellWord.line(running: NodeProbe.query(request).script.text).utf8.count > 31_000
-        }
+        // `ShellWord.line` adds fewer than 100 bytes.
+        var isTooLong: Bool { NodeProbe.query(request).script.text.utf8.count > 30_900 }
         if isTooLong {
             request.beside.scripts = request.beside.scripts.filter { $0.key == Self.applies }
             if isTooLong { request.beside.ofMembers = [:] }
