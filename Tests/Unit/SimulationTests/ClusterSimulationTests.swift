@@ -40,7 +40,7 @@ struct ClusterSimulationTests {
     func catchesUp() async throws {
         let problems = try await apart {
             let starts = try Starts([.threeServers])
-            return (1...10 as ClosedRange<UInt64>).flatMap { number in
+            return Scale.stories(of: 10).flatMap { number in
                 var story = Story(Shape.threeServers.desired)
                 story.prepare = {
                     // The first plan is made after 100 s.
@@ -97,7 +97,7 @@ struct ClusterSimulationTests {
     func reproducible() async throws {
         let other = try await apart {
             let starts = try Starts()
-            return (1...8 as ClosedRange<UInt64>).filter { number in
+            return Scale.stories(of: 8).filter { number in
                 let story = Story(seed: number)
                 let simulation = ClusterSimulation(number: number, story: story)
                 let first = simulation.play(from: starts[story.shape], isTold: true)

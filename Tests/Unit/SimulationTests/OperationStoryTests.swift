@@ -40,26 +40,19 @@ struct OperationStoryTests {
     /// a row that the kept member lacked. In 7412, a restore onto empty servers never succeeded.
     @Test(
         "succeed with the seeds that once failed",
-        arguments: [987, 2753, 3738, 5155, 5222, 7060, 7412] as [UInt64])
+        arguments: Scale.sample([987, 2753, 3738, 5155, 5222, 7060, 7412] as [UInt64]))
     func formerFailures(_ seed: UInt64) async throws {
         #expect(try await problems(of: OperationStory(seed: seed, withUpgrades: false)) == [])
     }
 
-    /// `upgrade --undo` asked the container that an interrupted recreation had left beside the member's own.
-    @Test("undo an upgrade while a member has two containers")
-    func twoContainers() async throws {
-        #expect(try await problems(of: OperationStory(seed: 426)) == [])
-    }
-
-    @Test("finish an upgrade whose command hangs twice, each time until its limit of a day")
-    func longHangs() async throws {
-        #expect(try await problems(of: OperationStory(seed: 1386)) == [])
-    }
-
-    /// The leader's data was exchanged but not committed, and its server was back before the leader key had expired.
-    @Test("finish an upgrade after a brief power failure of the leader's server")
-    func briefPowerFailure() async throws {
-        #expect(try await problems(of: OperationStory(seed: 4206)) == [])
+    /// In 426, `upgrade --undo` asked the container that an interrupted recreation had left beside the member's own. In
+    /// 1386, the upgrade's command hangs twice, each time until its limit of a day. In 4206, the leader's data was
+    /// exchanged but not committed, and its server was back from a power failure before the leader key had expired.
+    @Test(
+        "finish or undo an upgrade with the seeds that once failed",
+        arguments: Scale.sample([426, 1386, 4206] as [UInt64]))
+    func formerUpgradeFailures(_ seed: UInt64) async throws {
+        #expect(try await problems(of: OperationStory(seed: seed)) == [])
     }
 
     /// Somebody starts a member in the middle of the command.

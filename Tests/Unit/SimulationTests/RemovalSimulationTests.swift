@@ -16,7 +16,7 @@ struct RemovalSimulationTests {
     /// Three runs are killed or lose commands and readings. Then the servers answer reliably again.
     @Test(
         "destroy converges after faults, and deletes data only if that was accepted",
-        arguments: 1...12)
+        arguments: Scale.sample(Array(1...12)))
     func converges(number: Int) async throws {
         let deletesData = number.isMultiple(of: 2)
         let shape = [Shape.threeServers, .pooler, .services][number % 3]

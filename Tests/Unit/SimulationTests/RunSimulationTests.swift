@@ -30,14 +30,14 @@ struct RunSimulationTests {
     }
 }
 
-/// How much is played. `make test-optimised` plays all of it, and `make simulate` what it is asked for.
+/// A debug build plays a short simulation. The optimized build of `make release-test` plays every story.
 enum Scale {
     #if DEBUG
-        static let seeds: UInt64 = 10
-        static let runs: UInt64 = 1_000
-        static let poolers: UInt64 = 7
-        static let takeovers: UInt64 = 20
-        private static let step: UInt64 = 3
+        static let seeds: UInt64 = 2
+        static let runs: UInt64 = 300
+        static let poolers: UInt64 = 3
+        static let takeovers: UInt64 = 5
+        private static let step: UInt64 = 7
     #else
         static let seeds: UInt64 = 120
         static let runs: UInt64 = 5_000
@@ -49,5 +49,10 @@ enum Scale {
     /// Of so many stories all, or some from the whole range.
     static func stories(of count: UInt64) -> [UInt64] {
         Array(stride(from: 1, through: count, by: Int(step)))
+    }
+
+    /// All of these cases in an optimized build, and a sample in a debug build.
+    static func sample<Case>(_ cases: [Case]) -> [Case] {
+        stories(of: UInt64(cases.count)).map { cases[Int($0) - 1] }
     }
 }
