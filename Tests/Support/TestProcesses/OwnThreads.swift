@@ -10,10 +10,25 @@ package struct OwnThreads: TestTrait, SuiteTrait, TestScoping {
     private static let places = Places(ProcessInfo.processInfo.activeProcessorCount * 3)
     private static let executor = ThreadPerJob()
 
+    /// Ends when the shared threads have run twenty jobs in a row without delay.
+    ///
+    /// A plain `swift test` queues all tests at once. A login that began then would time out behind the tests that
+    /// compute, because the code under test also uses the shared threads.
+    private static let sharedThreadsAreFree = Task.detached {
+        var prompt = 0
+        while prompt < 20 {
+            let delay = await ContinuousClock().measure {
+                try? await Task.sleep(for: .milliseconds(10))
+            }
+            prompt = delay < .milliseconds(500) ? prompt + 1 : 0
+        }
+    }
+
     package func provideScope(
         for test: Test, testCase: Test.Case?,
         performing function: @concurrent @Sendable () async throws -> Void
     ) async throws {
+        await Self.sharedThreadsAreFree.value
         await Self.places.take()
         do {
             try await withTaskExecutorPreference(Self.executor, operation: function)

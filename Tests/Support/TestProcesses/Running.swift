@@ -82,6 +82,7 @@ package final class Running: Sendable {
         let code = unsafe posix_spawnp(
             &id, command[0], &actions, &attributes, &arguments, &variables)
         self.id = id
+        let limit = limit * Timeout.factor
         ending = Task { [id] in
             try await Task.sleep(for: limit)
             Issue.record("\(command) was killed: it still ran after \(limit)")

@@ -12,6 +12,7 @@ package func until(
     every pause: Duration = .milliseconds(5),
     _ isTrue: () throws -> Bool
 ) throws {
+    let limit = limit * Timeout.factor
     let end = ContinuousClock.now + limit
     while try !isTrue() {
         guard ContinuousClock.now < end else {
@@ -27,6 +28,7 @@ package func until(
     every pause: Duration = .milliseconds(5),
     _ isTrue: () async throws -> Bool
 ) async throws {
+    let limit = limit * Timeout.factor
     let end = ContinuousClock.now + limit
     while try await !isTrue() {
         guard ContinuousClock.now < end else {

@@ -4,15 +4,12 @@ package import Foundation
 import Synchronization
 import TestProcesses
 
+/// The user who runs the tests. An sshd without privileges accepts no other login.
+package let testUser = NSUserName()
+
 /// A real sshd on a loopback port, with keys and configuration of its own in a directory of its own.
 package final class SSHServer: Sendable {
     package static let program = "/usr/sbin/sshd"
-    /// For the trait of suites that need one.
-    package static var isHere: Bool {
-        FileManager.default.isExecutableFile(atPath: program) && getuid() == 0
-    }
-    /// Why a suite is passed over.
-    package static let isMissing = "needs \(program) (openssh-server) and root"
 
     /// Its keys and configuration.
     package let place: Scratch
@@ -47,8 +44,10 @@ package final class SSHServer: Sendable {
                 "KbdInteractiveAuthentication no", "PermitRootLogin yes",
             ] + hostKeys.map { "HostKey \(path)/host_\($0)" }
         try place.write("sshd_config", lines.joined(separator: "\n") + "\n")
-        try FileManager.default.createDirectory(
-            atPath: "/run/sshd", withIntermediateDirectories: true)
+        if getuid() == 0 {
+            try FileManager.default.createDirectory(
+                atPath: "/run/sshd", withIntermediateDirectories: true)
+        }
         process = try Running([Self.program, "-D", "-e", "-f", "\(place.path)/sshd_config"])
         try waitUntilListening(port)
         for kind in hostKeys {
@@ -56,13 +55,24 @@ package final class SSHServer: Sendable {
         }
     }
 
+    /// Signals the sshd processes of all sessions, but not their commands. A session of root has one such process, and
+    /// a session of another user has two.
+    package func endSessions(with signal: Int32) throws {
+        let monitors = try run(["/usr/bin/pgrep", "-P", "\(id)"]).split(separator: "\n")
+        let children = try Running([
+            "/usr/bin/pgrep", "-P", monitors.joined(separator: ","), "^sshd",
+        ])
+        .end().output.split(separator: "\n")
+        for process in (monitors + children).compactMap({ pid_t($0) }) { kill(process, signal) }
+    }
+
     /// The server as a node of a manifest, trusted and with the key it takes.
     package func node(_ name: NodeName = "one", _ change: (inout SSHSettings) -> Void = { _ in })
         -> Node
     {
         var ssh = SSHSettings(
-            user: "root", port: port, identities: ["\(place.path)/id_ed25519"],
-            knownHosts: "\(place.path)/known_hosts", connectTimeout: .seconds(60))
+            user: testUser, port: port, identities: ["\(place.path)/id_ed25519"],
+            knownHosts: "\(place.path)/known_hosts", connectTimeout: .seconds(60 * Timeout.factor))
         change(&ssh)
         return Node(name: name, address: "127.0.0.1", ssh: ssh)
     }
@@ -88,7 +98,8 @@ package final class Scratch: Sendable {
     package func user(_ environment: [String: String] = [:]) -> SSHUser {
         SSHUser(
             facts: LocalFacts(
-                userName: "root", userID: 0, home: path, hostName: "here", environment: environment),
+                userName: testUser, userID: getuid(), home: path, hostName: "here",
+                environment: environment),
             userFile: "\(path)/config", systemFile: "\(path)/system_config")
     }
 
@@ -189,7 +200,7 @@ private let nextPort = Mutex(UInt16.random(in: 12_000..<32_000))
 /// Connects until somebody answers; a dead server shows as a failed connect for ever, so there is a
 /// bound.
 package func waitUntilListening(_ port: UInt16) throws {
-    for _ in 0..<2000 {
+    for _ in 0..<2000 * Timeout.factor {
         let number = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         defer { close(number) }
         var address = sockaddr_in()

@@ -10,7 +10,7 @@ import Testing
 /// One that sent without end held the thread of all connections, and its memory grew.
 @Suite(
     "A server that is rude costs the others nothing",
-    .enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads,
+    .needsSSHServer, .ownThreads,
     .timeLimit(.minutes(15)))
 struct RudeServerTests {
     private let server: SSHServer
@@ -89,7 +89,7 @@ struct RudeServerTests {
         try server.place.write(
             "config",
             "UserKnownHostsFile \(server.place.path)/known_hosts\n"
-                + "IdentityFile \(server.place.path)/id_ed25519\nUser root\n")
+                + "IdentityFile \(server.place.path)/id_ed25519\nUser \(testUser)\n")
     }
 
     @Test(
@@ -165,7 +165,8 @@ struct RudeServerTests {
         async let refused = #expect(throws: NoAnswer.self) { try await nodes.ask(look, on: "rude") }
         try await expectAnswers(nodes)
         #expect(
-            await refused?.text == "rude (root@127.0.0.1 port \(web.silentPort)): the connection"
+            await refused?.text
+                == "rude (\(testUser)@127.0.0.1 port \(web.silentPort)): the connection"
                 + " timed out after 1 s. Check the address, that the server is up and that no"
                 + " firewall blocks the port")
         await nodes.shutdown()
@@ -253,7 +254,7 @@ struct RudeServerTests {
         _ = try await connection.connect(to: address, hostKeys: [], limit: .seconds(60))
         let limit = Duration.seconds(30)
         try await connection.authenticate(
-            user: "root",
+            user: testUser,
             with: .signer(publicKey: key.publicKey) { data in
                 try? await Task.sleep(for: limit + .milliseconds(100))
                 return await SSHAgent(path: socket).sign(data, with: key.publicKey, flags: 0)

@@ -7,7 +7,7 @@ import TestSSHServer
 import Testing
 
 /// What `ssh` logs in by besides plain keys: certificates, security keys, keys whose use a person confirms.
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHCertificateTests {
     private let place: Scratch
     private let isOld = ["1.9.", "1.10."].contains(where: SSHConnection.libraryVersion.hasPrefix)
@@ -97,7 +97,7 @@ struct SSHCertificateTests {
             "Host 127.0.0.1\n IdentityFile \(gate.place.path)/id_ed25519\n"
                 + " UserKnownHostsFile \(server.place.path)/known_hosts\n")
         let node = server.node {
-            $0.jump = "root@127.0.0.1:\(gate.port)"
+            $0.jump = "\(testUser)@127.0.0.1:\(gate.port)"
         }
         #expect(try await ask(server, node) == "in\n")
     }
@@ -108,7 +108,7 @@ struct SSHCertificateTests {
     func userCertificate(kind: String, isBeside: Bool) async throws {
         let server = try SSHServer(["TrustedUserCAKeys \(place.path)/ca_ed25519.pub"])
         try place.makeKey("id", kind)
-        try sign("\(place.path)/id.pub", ["-n", "root"])
+        try sign("\(place.path)/id.pub", ["-n", testUser])
         let certificate = isBeside ? "\(place.path)/id-cert.pub" : "\(place.path)/elsewhere"
         if !isBeside {
             try FileManager.default.moveItem(
@@ -131,7 +131,7 @@ struct SSHCertificateTests {
     func certificateInAgent(kind: String) async throws {
         let server = try SSHServer(["TrustedUserCAKeys \(place.path)/ca_ed25519.pub"])
         try place.makeKey("id", kind)
-        try sign("\(place.path)/id.pub", ["-n", "root"])
+        try sign("\(place.path)/id.pub", ["-n", testUser])
         let agent = try Agent(in: place)
         try agent.add("\(place.path)/id")
         let node = server.node { $0.identities = [] }

@@ -6,7 +6,7 @@ import TestSSHServer
 import TestProcesses
 import Testing
 
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHCommandTests {
     private let server: SSHServer
     private let nodes: SSHNodes

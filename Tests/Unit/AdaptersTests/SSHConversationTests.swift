@@ -6,7 +6,7 @@ import TestProcesses
 import TestSSHServer
 import Testing
 
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHConversationTests {
     private let server: SSHServer
     private let nodes: SSHNodes
@@ -16,7 +16,7 @@ struct SSHConversationTests {
         nodes = SSHNodes([server.node()], as: server.user())
     }
 
-    @Test("a program has a terminal, its size, our keys and its own end")
+    @Test("a program has a terminal, its size, our keys and its own end", .needsSSHTerminal)
     func terminal() async throws {
         let (keys, screen) = (Pipe(), Pipe())
         try keys.fileHandleForWriting.write(contentsOf: Data("ada\r".utf8))

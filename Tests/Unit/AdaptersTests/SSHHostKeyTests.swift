@@ -6,7 +6,7 @@ import TestSSHServer
 import TestProcesses
 import Testing
 
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHHostKeyTests {
     private func ask(
         _ server: SSHServer, _ node: Node, as user: SSHUser? = nil
@@ -33,7 +33,7 @@ struct SSHHostKeyTests {
         let key = server.place.text("host_ed25519.pub").split(separator: " ")[1]
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(port)): its host key is not known, so nothing was sent to "
+                "one (\(testUser)@127.0.0.1 port \(port)): its host key is not known, so nothing was sent to "
                     + "it. Presented: ssh-ed25519 \(fingerprint). Expected: a key for "
                     + "[127.0.0.1]:\(port) in \(file), /etc/ssh/ssh_known_hosts, "
                     + "/etc/ssh/ssh_known_hosts2. Compare with "
@@ -54,7 +54,7 @@ struct SSHHostKeyTests {
         try server.place.write("config", "UserKnownHostsFile \(path)/known_hosts\n")
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(server.port)): the login failed: no key was found (none "
+                "one (\(testUser)@127.0.0.1 port \(server.port)): the login failed: no key was found (none "
                     + "of \(path)/.ssh/id_rsa, \(path)/.ssh/id_ecdsa, \(path)/.ssh/id_ecdsa_sk, "
                     + "\(path)/.ssh/id_ed25519, \(path)/.ssh/id_ed25519_sk, \(path)/.ssh/id_xmss, "
                     + "\(path)/.ssh/id_dsa exists, and there is no agent); the server accepts "
@@ -76,7 +76,7 @@ struct SSHHostKeyTests {
         let stranger = try TCPListener()
         let fingerprint = try server.place.fingerprint("host_ed25519.pub")
         let reason =
-            " (root@127.0.0.1 port \(stranger.port)): its host key is not known, so this machine did"
+            " (\(testUser)@127.0.0.1 port \(stranger.port)): its host key is not known, so this machine did"
             + " not connect to it. Expected: a key for [127.0.0.1]:\(stranger.port) in"
             + " \(path)/.ssh/known_hosts, \(path)/.ssh/known_hosts2, /etc/ssh/ssh_known_hosts,"
             + " /etc/ssh/ssh_known_hosts2. For a manifest that has not been reviewed, Matriarch connects"
@@ -87,7 +87,7 @@ struct SSHHostKeyTests {
                 $0.port = stranger.port
                 $0.fingerprint = fingerprint
             },
-            { $0.jump = "root@127.0.0.1:\(stranger.port)" },
+            { $0.jump = "\(testUser)@127.0.0.1:\(stranger.port)" },
         ]
         for (change, label) in zip(changes, ["one", "one", "jump host 127.0.0.1"]) {
             await #expect(throws: NoAnswer.unreachable(label + reason)) {
@@ -132,7 +132,7 @@ struct SSHHostKeyTests {
         let key = server.place.text("host_ed25519.pub").split(separator: " ")[1]
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(port)): its host key has changed, so nothing was sent"
+                "one (\(testUser)@127.0.0.1 port \(port)): its host key has changed, so nothing was sent"
                     + " to it. Presented: ssh-ed25519 \(shown). Expected: ssh-ed25519 \(old)"
                     + " (\(file):2). Someone may be intercepting the connection, or the server was"
                     + " reinstalled. Run `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the"
@@ -150,7 +150,7 @@ struct SSHHostKeyTests {
         let shown = try server.place.fingerprint("host_ed25519.pub")
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(server.port)): its host key ssh-ed25519 \(shown) is "
+                "one (\(testUser)@127.0.0.1 port \(server.port)): its host key ssh-ed25519 \(shown) is "
                     + "marked @revoked at \(server.place.path)/known_hosts:2, so nothing was sent to "
                     + "it. Give the server a new host key")
         ) { try await ask(server, server.node()) }
@@ -164,7 +164,7 @@ struct SSHHostKeyTests {
         let shown = try server.place.fingerprint("host_ed25519.pub")
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(server.port)): its host key ssh-ed25519 \(shown) is "
+                "one (\(testUser)@127.0.0.1 port \(server.port)): its host key ssh-ed25519 \(shown) is "
                     + "marked @revoked at \(server.place.path)/known_hosts:1, so nothing was sent to "
                     + "it. Give the server a new host key")
         ) { try await ask(server, server.node { $0.fingerprint = shown }) }
@@ -197,7 +197,7 @@ struct SSHHostKeyTests {
                 + " cannot verify the RSA host keys of current servers" : ""
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(server.port)): its host key is not the one declared, so "
+                "one (\(testUser)@127.0.0.1 port \(server.port)): its host key is not the one declared, so "
                     + "nothing was sent to it. Presented: ssh-ed25519 \(first), "
                     + "ecdsa-sha2-nistp256 \(second). Expected: \(expected) (the manifest's "
                     + "ssh.fingerprint). Compare with "

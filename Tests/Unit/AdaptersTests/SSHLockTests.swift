@@ -6,7 +6,7 @@ import TestProcesses
 import Testing
 
 /// Locks and commands under them, when the way between us and a real sshd fails.
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHLockTests {
     private let server: SSHServer
     private let relay: Relay
@@ -116,7 +116,7 @@ struct SSHLockTests {
     private func end(by cut: Cut) async throws {
         switch cut {
         case .connection: relay.cut()
-        case .session: try run(["/usr/bin/pkill", "-KILL", "-P", "\(server.id)"])
+        case .session: try server.endSessions(with: SIGKILL)
         case .ourselves: await nodes.shutdown()
         }
     }

@@ -6,7 +6,7 @@ import TestSSHServer
 import TestProcesses
 import Testing
 
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHLoginTests {
     private let server: SSHServer
     private let path: String
@@ -33,7 +33,7 @@ struct SSHLoginTests {
     }
 
     private func title(_ node: NodeName = "one") -> String {
-        "\(node) (root@127.0.0.1 port \(server.port))"
+        "\(node) (\(testUser)@127.0.0.1 port \(server.port))"
     }
 
     private func addKey(_ name: String, _ kind: String, passphrase: String = "") throws {
@@ -45,7 +45,7 @@ struct SSHLoginTests {
         "Name a readable private key in the manifest: ssh: { identity: ~/.ssh/… }, or put it "
         + "in the agent (ssh-add)"
     private let advice =
-        "Put your public key in ~root/.ssh/authorized_keys on the server. Or name a private key"
+        "Put your public key in ~\(testUser)/.ssh/authorized_keys on the server. Or name a private key"
         + " that the server accepts in the manifest: ssh: { identity: ~/.ssh/… }"
 
     @Test("keys of every kind that libssh2 signs with log in without their .pub")
@@ -114,7 +114,7 @@ struct SSHLoginTests {
             Host alias
               HostName 127.0.0.1
               Port \(server.port)
-              User root
+              User \(testUser)
               ConnectTimeout 60
               IdentityFile \(path)/id_ed25519
               UserKnownHostsFile \(path)/known_hosts

@@ -6,7 +6,7 @@ import TestSSHServer
 import TestProcesses
 import Testing
 
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHReachTests {
     private let server: SSHServer
 
@@ -49,7 +49,7 @@ struct SSHReachTests {
         let port = try freePort()
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(port)): cannot connect: Connection refused. Check that "
+                "one (\(testUser)@127.0.0.1 port \(port)): cannot connect: Connection refused. Check that "
                     + "the server is up, that sshd listens on that port and that no firewall blocks it"
             )
         ) { try await ask([server.node { $0.port = port }]) }
@@ -60,7 +60,7 @@ struct SSHReachTests {
         let listener = try TCPListener()
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(listener.port)): the port is open, but no SSH banner"
+                "one (\(testUser)@127.0.0.1 port \(listener.port)): the port is open, but no SSH banner"
                     + " or host key arrived within 1 s. Check the port, and sshd on the server (overload, "
                     + "MaxStartups)")
         ) {
@@ -90,7 +90,7 @@ struct SSHReachTests {
             guard case .unreachable(let text) = error else { throw error }
             #expect(
                 text.hasPrefix(
-                    "one (root@127.0.0.1 port \(server.port)): the port is open, but no SSH"
+                    "one (\(testUser)@127.0.0.1 port \(server.port)): the port is open, but no SSH"
                         + " banner or host key arrived within "))
         }
         await nodes.shutdown()
@@ -102,7 +102,7 @@ struct SSHReachTests {
         node.address = "nowhere.invalid"
         let failure = await #expect(throws: NoAnswer.self) { try await ask([node]) }
         let start =
-            "one (root@nowhere.invalid port \(server.port)): the name nowhere.invalid cannot be "
+            "one (\(testUser)@nowhere.invalid port \(server.port)): the name nowhere.invalid cannot be "
             + "resolved: "
         // Between them is the name service's own reason, which is another one where it is silent.
         #expect(failure?.text.hasPrefix(start) == true)
@@ -139,7 +139,7 @@ struct SSHReachTests {
               IdentityFile \(middle.place.path)/id_ed25519
               UserKnownHostsFile \(middle.place.path)/known_hosts
             """)
-        for jump in ["first", "root@first,second"] {
+        for jump in ["first", "\(testUser)@first,second"] {
             let node = inner.node { $0.jump = jump }
             #expect(try await ask([node]) == "in\n")
         }
@@ -155,10 +155,10 @@ struct SSHReachTests {
         try server.place.write(
             "config",
             "UserKnownHostsFile \(server.place.path)/known_hosts\n"
-                + "IdentityFile \(server.place.path)/id_ed25519\nUser root\n")
+                + "IdentityFile \(server.place.path)/id_ed25519\nUser \(testUser)\n")
         await #expect(
             throws: NoAnswer.unreachable(
-                "one (root@127.0.0.1 port \(port)): the jump host cannot reach the server, or the server closed the "
+                "one (\(testUser)@127.0.0.1 port \(port)): the jump host cannot reach the server, or the server closed the "
                     + "connection before the key exchange. Check that sshd runs on that port and "
                     + "does not refuse the jump host (firewall)")
         ) { try await ask([node]) }
@@ -169,13 +169,13 @@ struct SSHReachTests {
         let inner = try SSHServer()
         try server.place.write(
             "config",
-            "Host first\n HostName 127.0.0.1\n Port \(server.port)\n User root\n"
+            "Host first\n HostName 127.0.0.1\n Port \(server.port)\n User \(testUser)\n"
                 + " UserKnownHostsFile \(server.place.path)/none\n")
         let fingerprint = try server.place.fingerprint("host_ed25519.pub")
         let key = server.place.text("host_ed25519.pub").split(separator: " ")[1]
         await #expect(
             throws: NoAnswer.unreachable(
-                "jump host first (root@127.0.0.1 port \(server.port)): its host key is not known, "
+                "jump host first (\(testUser)@127.0.0.1 port \(server.port)): its host key is not known, "
                     + "so nothing was sent to it. Presented: ssh-ed25519 \(fingerprint). Expected: a "
                     + "key for [127.0.0.1]:\(server.port) in \(server.place.path)/none, "
                     + "/etc/ssh/ssh_known_hosts, /etc/ssh/ssh_known_hosts2. Compare with "
@@ -284,7 +284,7 @@ struct SSHReachTests {
         let connection = try await SSHDialer(hop: hop, limits: limits).open(over: nil)
         try await Task.sleep(for: .milliseconds(200))
         #expect(await connection.isUsable)
-        try run(["/usr/bin/pkill", "-P", "\(server.id)"])
+        try server.endSessions(with: SIGTERM)
         try await until("the end is noticed") { await !connection.isUsable }
     }
 
@@ -309,7 +309,8 @@ struct SSHReachTests {
         } throws: {
             "\($0)".contains(
                 "sudo without a password does not work: sudo: a password is required. Run visudo on"
-                    + " the server and add “root ALL=(ALL) NOPASSWD: ALL”, or log in as root")
+                    + " the server and add “\(testUser) ALL=(ALL) NOPASSWD: ALL”, or log in as root"
+            )
         }
     }
 }

@@ -6,7 +6,7 @@ import TestSSHServer
 import TestProcesses
 import Testing
 
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct SSHTunnelTests {
     private let server: SSHServer
     private let nodes: SSHNodes
@@ -115,7 +115,7 @@ struct SSHTunnelTests {
         let web = try EchoingWeb("again")
         let path = try await nodes.tunnel(to: "127.0.0.1", port: web.port, on: "one")
         #expect(try await get(path).get() == "again /")
-        try run(["/usr/bin/pkill", "-9", "-P", "\(server.id)"])
+        try server.endSessions(with: SIGKILL)
         // The first request may meet the dying connection.
         var answer = await get(path)
         if case .failure = answer { answer = await get(path) }

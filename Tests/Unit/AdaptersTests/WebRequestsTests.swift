@@ -28,7 +28,7 @@ private final class LocalTunnels: WebTunnels {
     }
 }
 
-@Suite("Web requests, each through its node's tunnel", .ownThreads)
+@Suite("Web requests, each through its node's tunnel", .needs("python3"), .ownThreads)
 struct WebRequestsTests {
     private let server: TestWebServer
     private let tunnels: LocalTunnels

@@ -8,7 +8,7 @@ import Testing
 
 @Suite(
     "Web requests through a real sshd",
-    .enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+    .needsSSHServer, .ownThreads)
 struct WebThroughSSHTests {
     private let server: SSHServer
     private let pages: TestWebServer

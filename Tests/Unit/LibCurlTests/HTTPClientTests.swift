@@ -4,7 +4,7 @@ import TestWebServer
 import TestProcesses
 import Testing
 
-@Suite("HTTP over libcurl, against a real server", .ownThreads)
+@Suite("HTTP over libcurl, against a real server", .needs("python3"), .ownThreads)
 struct HTTPClientTests {
     private let server: TestWebServer
     private let client: HTTPClient

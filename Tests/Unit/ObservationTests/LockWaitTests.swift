@@ -83,7 +83,9 @@ import Testing
     }
 
     /// A broken disk was only told to whoever read that row.
-    @Test("data that is not as it was written must be told", .enabled(if: Server.programs != nil))
+    @Test(
+        "data that is not as it was written must be told",
+        .enabled(if: Server.programs != nil, "needs PostgreSQL"))
     func damagedPage() throws {
         let server = try Server()
         let made = try server.session(
@@ -97,7 +99,9 @@ import Testing
     }
 
     /// An application that used its own locks made its cluster red, and whoever waited was to be ended.
-    @Test("only who keeps others from data may be named", .enabled(if: Server.programs != nil))
+    @Test(
+        "only who keeps others from data may be named",
+        .enabled(if: Server.programs != nil, "needs PostgreSQL"))
     func blocker() throws {
         let server = try Server()
         _ = try server.session("setup", "create table t (i int);").firstOutput()
@@ -128,7 +132,7 @@ import Testing
     /// The cluster was red, and the one that it waited for was to be ended.
     @Test(
         "who has worked for long and waits for a moment must not count as waiting for long",
-        .enabled(if: Server.programs != nil))
+        .enabled(if: Server.programs != nil, "needs PostgreSQL"))
     func shortWait() throws {
         let server = try Server()
         _ = try server.session("setup", "create table t (i int);").firstOutput()
@@ -151,7 +155,7 @@ import Testing
     /// "shop is healthy", while the kernel threw all clients out fifty times a day.
     @Test(
         "a process that was killed must be told, and how many transaction numbers are left",
-        .enabled(if: Server.programs != nil))
+        .enabled(if: Server.programs != nil, "needs PostgreSQL"))
     func killed() throws {
         let server = try Server()
         let before = try server.activity(minute: "1 second")
@@ -172,7 +176,7 @@ import Testing
     /// Each write failed, and the cluster was healthy.
     @Test(
         "databases that take no writes must be named, and not what is set for a role alone",
-        .enabled(if: Server.programs != nil))
+        .enabled(if: Server.programs != nil, "needs PostgreSQL"))
     func readOnlyDatabases() throws {
         let server = try Server()
         #expect(try server.activity().readOnlyDatabases == nil)
@@ -197,7 +201,7 @@ import Testing
     /// Its old numbers kept the lead from moving, though the archive had been turned off.
     @Test(
         "an archive that was turned off must not count as one that fails",
-        .enabled(if: Server.programs != nil))
+        .enabled(if: Server.programs != nil, "needs PostgreSQL"))
     func archiveOff() throws {
         let server = try Server()
         try server.restart("-c archive_mode=on -c archive_command=false")
@@ -212,7 +216,7 @@ import Testing
     /// A rollout emptied a table and dropped a slot, and its plan had said "write pause".
     @Test(
         "what a switchover costs here must be found in every database",
-        .enabled(if: Server.programs != nil))
+        .enabled(if: Server.programs != nil, "needs PostgreSQL"))
     func costs() throws {
         let server = try Server()
         _ = try server.session(

@@ -298,7 +298,7 @@ private struct Container: NodeReader {
                 == "Calculated CRC checksum does not match")
     }
 
-    @Test("of a certificate its end must be told, unless it is Spilo's own")
+    @Test("of a certificate its end must be told, unless it is Spilo's own", .needs("openssl"))
     func certificates() async throws {
         let folder = try emptyMember(psql: "echo '{}'; echo 'certificate server.crt' >&4")
         defer { try? FileManager.default.removeItem(at: folder) }

@@ -220,7 +220,9 @@ extension CertificateTests {
     }
 
     /// Each renewal failed with a TypeError on Spilo up to 2.1-p7.
-    @Test("the program that reloads Patroni must do with the ssl module of Python 3.6")
+    @Test(
+        "the program that reloads Patroni must do with the ssl module of Python 3.6",
+        .needs("python3"))
     func oldPython() throws {
         let old = """
             import socket, ssl, subprocess

@@ -67,7 +67,7 @@ struct MonitoringTests {
 
     @Test(
         "each trouble must wake somebody, as urgently as Matriarch says",
-        .enabled(if: program("promtool") != nil, "make test-deps gets it"))
+        .enabled(if: program("promtool") != nil, "needs promtool"))
     func urgency() throws {
         /// A line for each, with the level as its object.
         func lines(_ level: Concern.Level, _ line: (String) -> String) throws -> String {
@@ -128,7 +128,7 @@ struct MonitoringTests {
         "Prometheus' and Alertmanager's own checkers must take them",
         .enabled(
             if: program("promtool") != nil && program("amtool") != nil,
-            "make test-deps gets them"),
+            "needs promtool and amtool"),
         arguments: [
             ["promtool", "check", "rules", "alerts.yml", "../controller/alerts.yml"],
             ["promtool", "test", "rules", "alerts.test.yml"],

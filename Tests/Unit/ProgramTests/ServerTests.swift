@@ -8,7 +8,7 @@ import Testing
 
 /// The program before a real sshd: what stands in the way of looking is said with the next thing to
 /// do, and nothing is changed by it.
-@Suite(.enabled(if: SSHServer.isHere, Comment(rawValue: SSHServer.isMissing)), .ownThreads)
+@Suite(.needsSSHServer, .ownThreads)
 struct ServerTests {
     let server: SSHServer
     let folder: Folder
@@ -44,7 +44,7 @@ struct ServerTests {
               n-1:
                 address: 127.0.0.1
                 ssh:
-                  user: root
+                  user: \(testUser)
                   port: \(port ?? server.port)
                   identity: \(server.place.path)/\(identity)
                   knownHosts: \(server.place.path)/known_hosts
@@ -81,10 +81,10 @@ struct ServerTests {
         #expect(!FileManager.default.fileExists(atPath: directory), sourceLocation: location)
     }
 
-    private var title: String { "n-1 (root@127.0.0.1 port \(server.port))" }
+    private var title: String { "n-1 (\(testUser)@127.0.0.1 port \(server.port))" }
     private let methods = "the server accepts publickey"
     private let another =
-        "Put your public key in ~root/.ssh/authorized_keys on the server. Or name a private key"
+        "Put your public key in ~\(testUser)/.ssh/authorized_keys on the server. Or name a private key"
         + " that the server accepts in the manifest: ssh: { identity: ~/.ssh/… }"
     private let readable =
         "Name a readable private key in the manifest: ssh: { identity: ~/.ssh/… }, or put "
@@ -225,7 +225,8 @@ struct ServerTests {
     func unasked() throws {
         let path = try manifest(port: try freePort())
         let unlock = try Program.run("unlock", path)
-        #expect(unlock.output.hasPrefix("n-1 could not be checked: n-1 (root@127.0.0.1 port "))
+        #expect(
+            unlock.output.hasPrefix("n-1 could not be checked: n-1 (\(testUser)@127.0.0.1 port "))
         #expect(unlock.errors == "matriarch: could not check the lock on n-1\n")
         #expect(unlock.status == 1)
         let history = try Program.run("history", path)

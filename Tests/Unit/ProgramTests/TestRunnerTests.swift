@@ -3,7 +3,7 @@ import TestProcesses
 import Testing
 
 /// `scripts/run-tests`, with a made-up `swift` that says what the real one says.
-@Suite("What a run of tests says first", .ownThreads)
+@Suite("What a run of tests says first", .needs("python3"), .ownThreads)
 struct TestRunnerTests {
     private let folder: Folder
     private static let script = Checkout.root
@@ -146,6 +146,23 @@ struct TestRunnerTests {
         #expect(result.status == 1)
         #expect(result.text == "1 tests passed\nno test matches BTests/two")
         #expect(try run("--filter", "one\\(", events: events, log: "", status: 0).status == 0)
+    }
+
+    @Test("a skipped test is named with its reason, and fails a run that allows no skips")
+    func skipped() throws {
+        let message = #", "messages": [{"text": "Test \"logs in\" skipped: \"needs root\""}]"#
+        let events = [
+            test("one()", "logs in"), event("testSkipped", "one()", message), event("runEnded"),
+        ]
+        let allowed = try run(events: events, log: "", status: 0)
+        #expect(allowed.status == 0)
+        #expect(allowed.text == "1 skipped (needs root): logs in\n0 tests passed")
+        let refused = try run(
+            events: events, log: "", status: 0, environment: ["MATRIARCH_NO_SKIPS": "1"])
+        #expect(refused.status == 1)
+        #expect(
+            refused.text == allowed.text
+                + "\nMATRIARCH_NO_SKIPS is set, so a skipped test is a failure.")
     }
 
     /// They were read as text, and a character that was written in part ended the runner.

@@ -147,6 +147,7 @@ struct DatabaseCommandTests {
     /// kept for as long, and nobody knew what had become of it.
     @Test(
         "SQL whose COMMIT waits for a synchronous standby is interrupted, and says what is true",
+        .needs("python3"),
         arguments: Shell.different)
     func unconfirmed(shell: Shell) throws {
         let scratch = try Scratch()

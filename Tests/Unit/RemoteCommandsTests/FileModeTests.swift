@@ -51,7 +51,7 @@ struct FileModeTests {
     /// Postgres' user in the containers has the number of an account of the server, which read the store's keys.
     @Test(
         "only root may reach what a container mounts, and what is mounted already must stay the same",
-        .enabled(if: getuid() == 0), arguments: Shell.different)
+        .needsRoot, arguments: Shell.different)
     func enclosed(shell: Shell) throws {
         let scratch = try Scratch()
         let project = Project(name: "crm", directory: scratch.path)

@@ -7,7 +7,7 @@ import Testing
 /// Real packets and the real nft, in network namespaces of the test's own.
 @Suite(
     "The firewall between two servers", .ownThreads,
-    .enabled("needs root and nftables") {
+    .enabled("needs nftables, and root with CAP_SYS_ADMIN") {
         (try? Running(["unshare", "-nm", "/usr/sbin/nft", "list", "tables"]).end().status) == 0
     })
 struct FirewallPacketTests {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Core
 
-@Suite("Ports that let others in")
+@Suite("Ports that let others in", .needs("python3"))
 struct OpenPortsTests {
     @Test("a port where somebody listens is open, another is not", arguments: Shell.different)
     func tried(_ shell: Shell) throws {

@@ -5,7 +5,7 @@ import Testing
 
 /// What is loaded into a running member, with the program that does it and a stand-in for Patroni: it reads
 /// its file some time after it was told to.
-@Suite("Settings of a running member", .ownThreads)
+@Suite("Settings of a running member", .needs(pythonModule: "yaml"), .ownThreads)
 struct SettingsReloadTests {
     private static let patroni = """
         import signal, sys, time, yaml

@@ -16,7 +16,7 @@ struct ShellWordTests {
 
     /// With fish as root's shell no server could be looked at.
     @Test(
-        "a script arrives as it is, whatever the login shell is",
+        "a script arrives as it is, whatever the login shell is", .needs("fish", "tcsh"),
         arguments: ["/bin/sh", "/bin/bash", "/usr/bin/fish", "/usr/bin/tcsh"])
     func loginShells(path: String) throws {
         let bytes = String(decoding: Array<UInt8>(1...127), as: UTF8.self)

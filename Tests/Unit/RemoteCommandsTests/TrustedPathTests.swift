@@ -85,7 +85,7 @@ struct TrustedPathTests {
     /// Only root can give files away.
     @Test(
         "what belongs to another user is refused, links too; the login user's own is not",
-        .enabled(if: getuid() == 0), arguments: Shell.different)
+        .needsRoot, arguments: Shell.different)
     func owners(shell: Shell) throws {
         func refusal(_ place: String, _ mode: String) -> Shell.Answer {
             Shell.Answer(

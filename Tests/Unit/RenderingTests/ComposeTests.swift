@@ -19,8 +19,11 @@ struct RealCompose {
             return version.map { !$0.isEmpty && !$0.hasPrefix("1.") } ?? false
         }
 
+    /// Skips a test on a machine without compose.
+    static var isNeeded: ConditionTrait { .enabled(if: known != nil, "needs docker compose v2") }
+
     static func found() throws -> RealCompose {
-        try #require(known, "docker compose v2 is missing; `make test-deps` fetches it")
+        try #require(known)
     }
 
     func run(_ more: [String], in directory: URL, input: String = "") throws -> Running.Outcome {
@@ -75,7 +78,9 @@ struct ComposeTests {
         #expect(ComposeText.duration(.milliseconds(1500)) == "1500ms")
     }
 
-    @Test("a network that is there must be nobody's to replace, with its names in it")
+    @Test(
+        "a network that is there must be nobody's to replace, with its names in it",
+        RealCompose.isNeeded)
     func network() throws {
         let topology = Fixture.singleNode
         let files = try Blueprint(topology: topology, secrets: Fixture.secrets).files["hil-1"]
@@ -100,7 +105,9 @@ struct ComposeTests {
         #expect(older != text && FileSpec.meaning(of: older) == FileSpec.meaning(of: text))
     }
 
-    @Test("every value survives compose.yaml and env files, as the real compose reads them")
+    @Test(
+        "every value survives compose.yaml and env files, as the real compose reads them",
+        RealCompose.isNeeded)
     func roundTrip() throws {
         let compose = try RealCompose.found()
         var topology = Fixture.singleNode

@@ -7,7 +7,7 @@ import Testing
 /// out has to be what went in.
 ///
 /// `MATRIARCH_SEED` replaces the seeds, to see a failure again.
-@Suite("Hostile texts in compose's hands", .ownThreads)
+@Suite("Hostile texts in compose's hands", .ownThreads, RealCompose.isNeeded)
 struct HostileEnvironmentTests {
     static let seeds: [UInt64] =
         ProcessInfo.processInfo.environment["MATRIARCH_SEED"].flatMap(UInt64.init).map { [$0] }

@@ -58,7 +58,7 @@ struct MarkdownTextTests {
 
     @Test(
         "GitHub's own parser shows each text as it was, and finds nothing in it",
-        .enabled(if: FileManager.default.isExecutableFile(atPath: parser)))
+        .needs(parser))
     func parsed() throws {
         let texts =
             Self.alive + ["a \(Self.alive.joined(separator: " ")) b", Self.alive.joined()]

@@ -63,7 +63,7 @@ struct ReviewTests {
     @Test(
         "fits a phone of 360 pixels in a real browser",
         .enabled(
-            if: browser != nil, "no Chromium is here; scripts/deps --tests installs it on Debian"))
+            if: browser != nil, "needs Chromium"))
     func phone() throws {
         let browser = try #require(Self.browser)
         var plan = Scenario.everything

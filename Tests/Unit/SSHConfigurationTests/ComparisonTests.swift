@@ -162,7 +162,7 @@ private let destinations = [
     Destination(host: "web1", userKnownHostsFiles: ["/only/this"]),
 ]
 
-@Suite("OpenSSH's own answer", .ownThreads)
+@Suite("OpenSSH's own answer", .needs("ssh"), .ownThreads)
 struct ComparisonTests {
     private let folder: TemporaryFolder
 

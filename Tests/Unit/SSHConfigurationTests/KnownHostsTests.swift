@@ -39,7 +39,7 @@ private struct Keys {
     }
 }
 
-@Suite("known_hosts")
+@Suite("known_hosts", .needs("ssh-keygen"))
 struct KnownHostsTests {
     private let folder: TemporaryFolder
     private let keys: Keys
@@ -207,7 +207,7 @@ struct KnownHostsTests {
     /// A server that serves one connection on its standard input needs no port.
     @Test(
         "ssh itself trusts, refuses and tells apart the same hosts and keys",
-        .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/sbin/sshd")))
+        .needs("/usr/sbin/sshd"))
     func realClient() throws {
         let configuration = try folder.write(
             "sshd_config",

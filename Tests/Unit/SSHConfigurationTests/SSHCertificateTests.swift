@@ -3,7 +3,7 @@ import Foundation
 import TestProcesses
 import Testing
 
-@Suite("Certificates of hosts")
+@Suite("Certificates of hosts", .needs("ssh-keygen"))
 struct SSHCertificateTests {
     private let folder: TemporaryFolder
 
