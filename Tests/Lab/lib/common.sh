@@ -50,7 +50,7 @@ need_root() { [ "$(id -u)" = 0 ] || die "$1 needs root: servers and their disks 
 
 # wait_until SECONDS WHAT COMMAND… — or fail, saying what did not come
 wait_until() {
-    local limit=$1 what=$2 end
+    local limit=$(($1 * ${MATRIARCH_TEST_TIMEOUT_FACTOR:-1})) what=$2 end
     shift 2
     end=$((SECONDS + limit))
     until "$@" >/dev/null 2>&1; do

@@ -30,7 +30,8 @@ engine_pid() { pid_of dockerd "$ENGINE/pid"; }
 engine_start() {
     if engine_answers; then return; fi
     need_packages
-    if ! engine_pid >/dev/null; then
+    local pid
+    if ! pid=$(engine_pid); then
         mkdir -p "$ENGINE"
         # An engine that was killed leaves its numbers behind, and sometimes its containerd, which
         # the next one takes over.
@@ -45,10 +46,14 @@ engine_start() {
             exec setsid dockerd --data-root "$ENGINE/data" --exec-root "$ENGINE_RUN" \
                 --pidfile "$ENGINE/pid" --log-level warn
         ) >>"$ENGINE/log" 2>&1 </dev/null &
+        pid=$!
     fi
-    wait_until 90 "the docker engine (its log: $ENGINE/log)" engine_answers
+    wait_until 90 "the docker engine (its log: $ENGINE/log)" engine_answers_or_exited "$pid"
+    engine_answers || die "dockerd could not start: $(tail -n 1 "$ENGINE/log")"
     say "engine started, $("$DOCKER" version -f '{{.Server.Version}}')"
 }
+
+engine_answers_or_exited() { engine_answers || ! kill -0 "$1"; }
 
 engine_stop() {
     local pid
