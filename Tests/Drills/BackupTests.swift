@@ -135,7 +135,7 @@ extension LabTests {
             let count = Faults.areAllWanted ? 100 : 4
             // While four restores run at once, a login can take more than the default three seconds.
             let connectTimeout = 30
-            for round in 0..<count / 4 {
+            for round in 0..<Shard.share(of: count / 4) {
                 // Or each round would replay more of the log than the one before.
                 if round > 0 {
                     _ = try Matriarch.run("backup", "create", try manifest.write())
@@ -226,7 +226,7 @@ extension LabTests {
 
         @Test(
             "SIGKILL of a restore in place: the same command must finish it",
-            arguments: Faults.areAllWanted ? moments : [.done(": start")])
+            arguments: Faults.areAllWanted ? Shard.cases(of: moments) : [.done(": start")])
         func killed(at moment: Moment) throws {
             let manifest = try Self.ready()
             _ = try Lab.sql("CREATE TABLE IF NOT EXISTS said (word text)", host: Self.host)

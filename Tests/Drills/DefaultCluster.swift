@@ -69,7 +69,7 @@ enum DefaultCluster {
         [
             "PGUSER": role, "PGDATABASE": "crm", "PGSSLMODE": "verify-full",
             "PGPASSWORD": try Lab.secrets()["\(role.uppercased())_PASSWORD"] ?? "",
-            "PGSSLROOTCERT": authority, "PGCONNECT_TIMEOUT": "30",
+            "PGSSLROOTCERT": authority, "PGCONNECT_TIMEOUT": Timeout.seconds(30),
         ]
     }
 

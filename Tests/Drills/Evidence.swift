@@ -19,7 +19,8 @@ extension Lab {
             let outcome = try run(
                 "curl",
                 [
-                    "-s", "-m", "10", "-w", "\n%{http_code}", "-H", "Authorization: Bearer lab",
+                    "-s", "-m", Timeout.seconds(10), "-w", "\n%{http_code}", "-H",
+                    "Authorization: Bearer lab",
                     "http://172.30.0.11:\(path)",
                 ])
             #expect(
@@ -41,6 +42,13 @@ extension Lab {
             ).split(separator: "\n").map { String($0.prefix { $0 != "," }) }.sorted()
         }
         return restarts
+    }
+
+    /// The files, containers, volumes, networks and firewall tables of the three servers.
+    static func contents() throws -> Set<Substring> {
+        let snapshot = try run("Tests/Lab/snapshot", [])
+        try #require(snapshot.output.contains("node-3 file /etc/passwd"), "\(snapshot.errors)")
+        return Set(snapshot.output.split(separator: "\n"))
     }
 
     static let servers = ["node-1", "node-2", "node-3"]

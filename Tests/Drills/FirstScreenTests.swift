@@ -37,17 +37,14 @@ extension LabTests {
                 try #require(outcome.status == 0, "\(line): \(outcome.text)")
                 return outcome.output
             }
-            let before = try run("Tests/Lab/snapshot", []).output
+            let before = try Lab.contents()
             _ = try type(lines[0])
             _ = try type(lines[1] + " --yes")
             #expect(try type(lines[2]).contains("sslmode=verify-full"))
             #expect(try type(lines[3]) == "SELECT 1\n")
             _ = try type("matriarch plan --detailed-exitcode")
             _ = try type("matriarch destroy --accept data-loss --yes")
-            let after = try run("Tests/Lab/snapshot", []).output
-            let changed = Set(before.split(separator: "\n"))
-                .symmetricDifference(after.split(separator: "\n"))
-            #expect(before.contains("node-3 file /etc/passwd") && changed.sorted() == [])
+            #expect(try Lab.contents().symmetricDifference(before).sorted() == [])
         }
     }
 }

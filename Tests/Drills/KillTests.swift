@@ -66,7 +66,7 @@ extension LabTests.FaultTests {
     @Test(
         "SIGKILL of apply at any point: the next apply must finish the update",
         arguments: Faults.areAllWanted
-            ? KillPoint.all.filter { Faults.isWanted($0.name) } : KillPoint.few)
+            ? Shard.cases(of: KillPoint.all).filter { Faults.isWanted($0.name) } : KillPoint.few)
     func kill(_ point: KillPoint) throws {
         try Staging.stage("SIGKILL: \(point.name)") { staging in
             let place = staging.place(of: point)

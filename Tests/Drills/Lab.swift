@@ -53,7 +53,8 @@ enum Lab {
             usesTLS.load(ordering: .relaxed)
             ? ["--cacert", DefaultCluster.authority, url.replacing("http://", with: "https://")]
             : [url]
-        let outcome = try run("curl", ["-s", "-m", "3", "-w", "\n%{http_code}"] + target)
+        let outcome = try run(
+            "curl", ["-s", "-m", Timeout.seconds(3), "-w", "\n%{http_code}"] + target)
         let lines = outcome.output.split(separator: "\n", omittingEmptySubsequences: false)
         return (Int(lines.last ?? "") ?? 0, lines.dropLast().joined(separator: "\n"))
     }
@@ -66,7 +67,8 @@ enum Lab {
     static func change(_ method: String, _ url: String, _ json: String, limit: Int = 60) throws {
         let login = "patroni:" + (try secrets()["PATRONI_PASSWORD"] ?? "")
         let outcome = try run(
-            "curl", ["-sf", "-m", String(limit), "-u", login, "-X", method, "-d", json, url])
+            "curl",
+            ["-sf", "-m", Timeout.seconds(limit), "-u", login, "-X", method, "-d", json, url])
         guard outcome.status == 0 else { throw LabFailure("\(method) \(url): \(outcome.text)") }
     }
 
@@ -82,7 +84,7 @@ enum Lab {
             ],
             environment: [
                 "PGPASSWORD": try secrets()["PGPASSWORD_SUPERUSER"] ?? "",
-                "PGCONNECT_TIMEOUT": "\(connectTimeout)",
+                "PGCONNECT_TIMEOUT": Timeout.seconds(connectTimeout),
             ])
         guard outcome.status == 0 else { throw LabFailure("\(statement): \(outcome.text)") }
         return outcome.output.trimmingCharacters(in: .whitespacesAndNewlines)

@@ -1,15 +1,25 @@
 import Foundation
+import Synchronization
 import TestProcesses
 import Testing
 
 extension LabTests {
-    /// The main job of `make test`, on the default cluster. The tests run in this order.
+    /// The main job of `make integration`, on the default cluster. The tests run in this order.
     @Suite(.serialized, DefaultCluster.Scope()) struct MainJobTests {
+        /// What the servers held before the cluster was created.
+        private static let emptyContents = Mutex<Set<Substring>>([])
+
+        init() throws {
+            _ = try DefaultCluster.running { manifest in
+                try Self.emptyContents.withLock { $0 = try Lab.contents() }
+                return manifest
+            }
+        }
+
         @Test(
             "empty servers become a cluster that routes writes, reads and Supabase, and requires TLS"
         )
         func emptyServers() throws {
-            _ = try DefaultCluster.running()
             let routes = [(5000, "f\n"), (5001, "t\n"), (6432, "f\n"), (6433, "t\n")]
             for (port, expected) in routes {
                 try Lab.until("port \(port) routes to the right member") {
@@ -125,6 +135,13 @@ extension LabTests {
             for key in ["backups:", "firewall:", "pooler:", "tls:", "db.lab.example", "reports:"] {
                 #expect(outcome.output.contains(key), "the imported manifest lacks \(key)")
             }
+        }
+
+        @Test("destroy leaves nothing on the servers")
+        func destroy() throws {
+            try DefaultCluster.command("destroy", "--accept", "data-loss", "--yes")
+            let before = Self.emptyContents.withLock { $0 }
+            #expect(try Lab.contents().symmetricDifference(before).sorted() == [])
         }
     }
 }

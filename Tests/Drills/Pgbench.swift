@@ -58,7 +58,9 @@ struct Pgbench {
     private static func start(_ options: [String]) throws -> Child {
         try Child(
             "pgbench", ["-h", "172.30.0.11", "-p", "6432"] + options,
-            environment: try DefaultCluster.login(of: "app").merging(["PGCONNECT_TIMEOUT": "60"]) {
+            environment: try DefaultCluster.login(of: "app").merging([
+                "PGCONNECT_TIMEOUT": Timeout.seconds(60)
+            ]) {
                 $1
             },
             limit: .seconds(3600))

@@ -27,8 +27,8 @@ extension LabTests {
                 print("The controller's log:\n\(controller.wait().text)")
             }
             var rounds = 0
-            try DefaultCluster.withWriters("twenty minutes of renewals") {
-                let end = ContinuousClock.now + .seconds(1200)
+            try DefaultCluster.withWriters("renewals") {
+                let end = ContinuousClock.now + .seconds(Shard.share(of: 1200))
                 while ContinuousClock.now < end {
                     // Each new connection verifies the certificate that is being served.
                     for port in [5000, 5001, 6432] {
@@ -52,7 +52,7 @@ extension LabTests {
         /// Only those errors are retried. A certificate that fails verification is curl's exit code 60.
         private func askPatroni(at address: String) throws -> Outcome {
             let words = [
-                "-fsS", "-m", "30", "--cacert", DefaultCluster.authority,
+                "-fsS", "-m", Timeout.seconds(30), "--cacert", DefaultCluster.authority,
                 "https://\(address)/liveness",
             ]
             var answer = try run("curl", words)

@@ -66,7 +66,7 @@ extension LabTests {
                 ["-XAtq", "-h", "172.30.0.11", "-p", "5000", "-U", "postgres", "-c", "select 7"],
                 environment: [
                     "PGPASSWORD": environment["PGPASSWORD_SUPERUSER"] ?? "",
-                    "PGCONNECT_TIMEOUT": "5",
+                    "PGCONNECT_TIMEOUT": Timeout.seconds(5),
                 ])
             #expect(isUp.output == "7\n", "\(isUp.errors)")
         }
@@ -111,7 +111,10 @@ extension LabTests {
         /// How each ends; `nil`: either way.
         private static func commands() throws -> [(command: String, status: Int32?)] {
             let file = Repository.root.appending(path: "Tests/Lab/every-command.txt")
-            return try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
+            let paragraphs = try String(contentsOf: file, encoding: .utf8).split(separator: "\n\n")
+            let independent = paragraphs.filter { $0.hasPrefix("# Independent") }
+            let omitted = Set(independent).subtracting(Shard.cases(of: independent))
+            return paragraphs.filter { !omitted.contains($0) }.flatMap { $0.split(separator: "\n") }
                 .filter { !$0.hasPrefix("#") }
                 .map { line in
                     guard line.hasPrefix("["), let end = line.firstIndex(of: "]") else {

@@ -50,7 +50,8 @@ extension LabTests.FaultTests {
     @Test(
         "a server, its network or the registry fails: said, nothing lost, finished afterwards",
         arguments: Faults.areAllWanted
-            ? ServerFault.all.filter { Faults.isWanted($0.name) } : ServerFault.few)
+            ? Shard.cases(of: ServerFault.all).filter { Faults.isWanted($0.name) } : ServerFault.few
+    )
     func server(_ fault: ServerFault) throws {
         try Staging.stage(
             fault.name, isSynchronous: fault.isSynchronous,

@@ -60,9 +60,10 @@ enum Repository {
     static let root = Checkout.root
     static let lab = root.appending(path: "Tests/Lab/lab").path
     static let state = root.appending(path: "Tests/Lab/.state")
-    /// `make build` makes it; `MATRIARCH_PROGRAM` names another.
+    /// The program that was built with the tests, unless `MATRIARCH_PROGRAM` names another.
     static var program: String {
         ProcessInfo.processInfo.environment["MATRIARCH_PROGRAM"]
-            ?? root.appending(path: ".build/release/matriarch").path
+            ?? URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent()
+            .appending(path: "matriarch").path
     }
 }

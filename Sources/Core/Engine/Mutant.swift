@@ -8,7 +8,7 @@ extension Guard {
     /// Only a build with `-DMUTANTS` can do that, and only `Rules.check` asks.
     var isTakenAway: Bool {
         #if MUTANTS
-            Self.taken == String("\(self)".prefix { $0 != "(" })
+            Self.taken != nil && Self.taken == String("\(self)".prefix { $0 != "(" })
         #else
             false
         #endif
