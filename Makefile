@@ -1,5 +1,5 @@
-# Two commands do everything on a fresh Debian machine with Swift: `make demo` and `make test`.
-# `make help` lists the rest.
+# `make demo` and `make test` work on any Debian machine with Swift. `make help` lists the other targets, and
+# docs/tests.md describes the tiers of tests.
 
 SHELL       := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
@@ -15,6 +15,8 @@ SEEDS  ?= 10000
 FIRST  ?= 1
 SEED   ?=
 SUITE  :=
+SKIP   :=
+MINUTES ?= 30
 MINIO  ?= $(shell command -v minio)
 LAB    := Tests/Lab/lab
 SOURCES := Package.swift Sources Tests
@@ -24,22 +26,18 @@ PROGRAM := .build/release/matriarch
 # it smaller and quicker to start, and keeps this folder's name out of it.
 RELEASE := -c release --static-swift-stdlib --disable-local-rpath -debug-info-format none \
     -Xlinker --no-export-dynamic
-# One build for all tests, the lab and the demo. Whole modules take a third less of the processor than
-# file by file, when all of them are new. SwiftPM finds tests by the index, which can do without Foundation.
-TESTS := --scratch-path .build/tests -Xswiftc -whole-module-optimization -Xswiftc -num-threads \
-    -Xswiftc 2 -Xswiftc -gline-tables-only -Xswiftc -index-ignore-system-modules
-# Tests reach internal declarations, which the program is built without: a folder of its own.
-RELEASE_TESTS := -c release -Xswiftc -enable-testing --scratch-path .build/release-tests
-# Tests that compute occupy the threads that async code shares. They run in a process of their own, because the
-# logins and requests of other tests would time out behind them.
-COMPUTING := ^(Cluster|Execution|Fuzz|Import|LibCrypto|LibYAML|Manifest|Planning|Rendering|Reporting|Simulation)Tests\.
-COMPUTING := $(COMPUTING)|\.(Architecture|Limit|SuperuserRule)Tests/|^SSHConfigurationTests\.(KnownHosts|SSHCertificate)Tests/
-LAB_TESTS := MATRIARCH_PROGRAM='$(CURDIR)/.build/tests/debug/matriarch' \
-    scripts/with-lab scripts/run-tests $(TESTS) --skip-build --filter
+# Huge pages and a larger malloc cache save the optimizer about a tenth of its time.
+FAST_MALLOC := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000:glibc.malloc.top_pad=67108864
+# The demo, the tests and a plain `swift build` share one debug build. Optimized tests reach internal declarations,
+# which the released program is built without, so they have a directory of their own.
+OPTIMIZED := $(file < scripts/optimized-build.txt)
+# TEST_BUILD=optimized runs the lab's tests with the optimized build.
+BUILD_OPTIONS := $(if $(filter optimized,$(TEST_BUILD)),$(OPTIMIZED))
+LAB_TESTS := scripts/with-lab scripts/run-tests $(BUILD_OPTIONS) --skip-build --filter
 
 .PHONY: help
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: deps
 deps: ## Install the system libraries that are missing (apt; says what to do elsewhere)
@@ -51,47 +49,56 @@ test-deps: ## The same, and the programs that the unit tests run against
 
 .PHONY: build
 build: deps ## Build the program: .build/release/matriarch
-	swift build $(RELEASE) --product matriarch
+	@echo 'The compiler prints nothing while it optimizes Core, which takes up to ten minutes on a slow machine.'
+	$(FAST_MALLOC) swift build $(RELEASE) --product matriarch
 
 .PHONY: test
-test: ## Everything that decides: one build, all tests, and the main job on local servers
-	@TEST_BUILD='$(TESTS)' COMPUTING='$(COMPUTING)' scripts/test
+test: ## Linters, unit tests, scenarios, a short simulation and SSH tests; needs no docker or privileges
+	@scripts/test unit
 
-.PHONY: test-optimised
-test-optimised: test-deps ## Tests without a lab again, with more seeds, as the program is shipped
-	swift build $(RELEASE_TESTS) --build-tests
-	scripts/run-tests $(RELEASE_TESTS) --skip-build --filter '$(COMPUTING)'
-	scripts/run-tests $(RELEASE_TESTS) --skip-build --skip '$(COMPUTING)' --skip LabTests
-	MATRIARCH='$(CURDIR)/.build/release-tests/release/matriarch' Tests/Staged/run all -q
+.PHONY: integration
+integration: ## Script tests, staged cases, the manual's samples, and the main job on the lab; needs root
+	@scripts/test integration
 
-.PHONY: check
-check: lint unit ## The quick loop while you write: formatting, and the tests in debug
+.PHONY: release-test
+release-test: ## The selection of long tests for a release, in an optimized build (PARTS=… repeats some)
+	@scripts/drills --release $(PARTS)
 
 .PHONY: drills
-drills: ## All long tests, continuing the last run on this commit (hours; PARTS='BackupTests mutate' runs only these)
-	@MINIO='$(MINIO)' scripts/drills $(PARTS)
+drills: ## The other long tests for MINUTES=30, the longest without a pass first (or PARTS='BackupTests mutate')
+	@scripts/drills --minutes '$(MINUTES)' $(PARTS)
+
+.PHONY: test-optimised
+test-optimised: ## The unit tests with all seeds, and the staged cases, in an optimized build
+	@scripts/test optimized
+
+# Aliases of `make test`.
+.PHONY: check unit
+check unit: test
 
 .PHONY: lint
 lint: test-deps ## Lint the formatting of Swift, and new shell and Python files
 	swift format lint --strict --recursive --parallel $(SOURCES)
 	scripts/lint-scripts
 
-# Warnings are errors by Package.swift.
-.PHONY: unit
-unit: test-deps ## Unit, golden and simulation tests in debug
-	scripts/test-scripts
-	scripts/run-tests --filter '$(COMPUTING)'
-	scripts/run-tests --skip-build --skip '$(COMPUTING)' --skip LabTests
-
-# The build of `make test`.
 .PHONY: test-build
-test-build: test-deps
-	swift build $(TESTS) --build-tests
+test-build:
+	@$(LAB) check
+	@scripts/deps --tests
 	$(LAB) deps
+	swift build $(BUILD_OPTIONS) --build-tests
 
 .PHONY: lab-test
-lab-test: test-build ## Tests against the real lab, which it starts and stops (SUITE=BackupTests runs one suite)
-	$(LAB_TESTS) 'LabTests.$(SUITE)'
+lab-test: test-build ## Tests on the lab, which it starts and stops (SUITE=BackupTests, or SUITE=BackupTests/comesBack)
+	$(LAB_TESTS) 'LabTests.$(SUITE)' $(if $(SKIP),--skip '$(SKIP)')
+
+.PHONY: man-test
+man-test: test-deps ## Check that `apropos` can index every man page
+	swift build $(BUILD_OPTIONS) --product matriarch
+	swift build $(BUILD_OPTIONS) --product generate-manual
+	mkdir -p .build/man
+	scripts/manual "$$(swift build $(BUILD_OPTIONS) --show-bin-path)/matriarch" .build/man
+	lexgrog .build/man/*.1
 
 .PHONY: minio-test
 minio-test: test-build ## The backup drills on MinIO, with TLS and Object Lock (MINIO=/path/to/minio)
@@ -109,6 +116,10 @@ lab-up: ## Start the three-server lab (SHAPE=one: the single server)
 	$(LAB) build
 	$(LAB) up $(or $(SHAPE),three)
 
+.PHONY: lab-empty
+lab-empty: ## Remove all clusters from the lab, and keep the three servers with their images
+	MATRIARCH_LAB_KEEP=1 scripts/with-lab true
+
 .PHONY: lab-down
 lab-down: ## Remove the lab's servers and stop its engine if we started it
 	$(LAB) down
@@ -119,11 +130,8 @@ lab-status: ## Show the lab's servers and clusters
 	$(LAB) status
 
 .PHONY: demo
-demo: deps ## The main job on three local servers, which stay to play with
-	$(LAB) deps
-	swift build $(TESTS) --product matriarch
-	scripts/with-lab --leave scripts/demo
-	@scripts/play
+demo: ## The main job on three local servers; without privileges, plans for a recorded cluster
+	@scripts/demo
 
 .PHONY: bench
 bench: build ## Benchmarks on the lab, side by side with other tools
@@ -133,12 +141,12 @@ bench: build ## Benchmarks on the lab, side by side with other tools
 # One seed is one story: the same in every process.
 .PHONY: simulate
 simulate: deps ## Play simulated clusters: SEEDS=10000 FIRST=1, or one with its story: SEED=123
-	swift build $(RELEASE_TESTS) --product simulate
+	swift build $(OPTIMIZED) --product simulate
 	.build/release-tests/release/simulate $(if $(SEED),--seed $(SEED),--seeds $(SEEDS) --first $(FIRST)) \
 	    $(if $(DAYS),--days $(DAYS))
 
 .PHONY: mutate
-mutate: test-deps ## Take each guard away and show what sees it: a seed or a unit test (an hour)
+mutate: test-deps ## Take each guard away and show what sees it: a seed or a unit test
 	scripts/mutate
 
 .PHONY: fuzz

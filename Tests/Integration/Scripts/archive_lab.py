@@ -21,12 +21,13 @@ import time
 import unittest
 
 from test_database import OWNER, programs
+from timeouts import FACTOR
 
 PROJECT = pathlib.Path(__file__).parents[3]
 LOOK_ALIKE = PROJECT / "Tests/Lab/images/spilo"
 # A real WAL-G, which tries for minutes what it cannot read.
 REAL = os.environ.get("MATRIARCH_WALG")
-PATIENCE = 1200 if REAL else 600
+PATIENCE = (1200 if REAL else 600) * FACTOR
 sys.path.append(str(LOOK_ALIKE))
 import walg_codec  # noqa: E402
 

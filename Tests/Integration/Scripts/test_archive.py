@@ -18,6 +18,7 @@ import unittest
 
 from archive_lab import SECRETS, ArchiveCase, Member, SlowLine, finished, free_port, now
 from test_database import OWNER
+from timeouts import FACTOR
 
 
 class ArchiveTests(ArchiveCase):
@@ -216,7 +217,7 @@ class ArchiveTests(ArchiveCase):
         finally:
             if (member.data / "postmaster.pid").exists():
                 member.stop_server()
-            process.communicate(timeout=60)
+            process.communicate(timeout=60 * FACTOR)
 
     # Proofs
 

@@ -13,6 +13,8 @@ import subprocess
 import tempfile
 import unittest
 
+from timeouts import FACTOR
+
 SQL = pathlib.Path(__file__).parents[2] / "Unit/RenderingTests/Golden/database.sql"
 SPILO = pathlib.Path(__file__).parents[2] / "Lab/images/spilo/scripts"
 DUMP = pathlib.Path(__file__).parents[3] / "Sources/Core/Parts/Postgres/Database/database_dump.sh"
@@ -48,7 +50,7 @@ class Server:
         outcome = subprocess.run(
             [f"{self.programs}/{program}", *arguments], **{**OWNER, **more}, cwd=self.folder,
             stdin=subprocess.DEVNULL, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-            timeout=120, check=False)
+            timeout=120 * FACTOR, check=False)
         if outcome.returncode:
             raise RuntimeError(outcome.stdout)
         return outcome.stdout.strip()
@@ -334,7 +336,7 @@ class DumpTests(unittest.TestCase):
 
     def run_program(self, *words, data=b""):
         return subprocess.run(
-            ["sh", "-c", DUMP.read_text(encoding="utf-8"), "sh", *words], input=data, timeout=120,
+            ["sh", "-c", DUMP.read_text(encoding="utf-8"), "sh", *words], input=data, timeout=120 * FACTOR,
             env={"PATH": "/usr/bin:/bin", "PGHOST": self.server.folder}, capture_output=True, check=False)
 
     def dump(self, database):

@@ -14,6 +14,8 @@ import unittest
 
 import yaml
 
+from timeouts import FACTOR
+
 ROOT = pathlib.Path(__file__).parents[3]
 ENVOY = ROOT / "examples/supabase/envoy/envoy.yaml"
 PAGE = ROOT / "docs/supabase.md"
@@ -83,7 +85,7 @@ def run_lua(kind, code, method, path, headers, **environment):
         output = subprocess.run(
             ["luajit", f"{folder}/program.lua", kind, f"{folder}/code.lua", method, path, *words],
             env={**os.environ, **KEYS, **environment}, check=True, stdout=subprocess.PIPE,
-            text=True, timeout=60).stdout
+            text=True, timeout=60 * FACTOR).stdout
     return dict(line.split("=", 1) for line in output.splitlines())
 
 
@@ -132,7 +134,7 @@ class Kong:
             command = command.replace("/kong/", f"{ROOT}/examples/supabase/kong/")
             command = command.replace("/tmp/kong.yml", f"{folder}/kong.yml")
             subprocess.run(["sh", "-c", command.split("exec ")[0]], env={**os.environ, **KEYS},
-                           check=True, timeout=60)
+                           check=True, timeout=60 * FACTOR)
             made = yaml.safe_load(pathlib.Path(folder, "kong.yml").read_text(encoding="utf-8"))
         self.code = made["plugins"][0]["config"]["access"][0]
         self.services = made["services"]

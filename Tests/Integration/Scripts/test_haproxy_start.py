@@ -16,6 +16,7 @@ import time
 import unittest
 
 from test_plain_connections import GOLDEN, own_network
+from timeouts import FACTOR
 
 LEADER = "postgres-2"
 MEMBERS = {f"postgres-{number}": f"127.0.0.{number}" for number in (1, 2, 3)}
@@ -78,13 +79,13 @@ class HAProxyStartTests(unittest.TestCase):
         return rows[proxy, server][column]
 
     def wait_for(self, proxy, server, column, value):
-        end = time.monotonic() + 120
+        end = time.monotonic() + 120 * FACTOR
         while (seen := self.statistic(proxy, server, column)) != value:
             self.assertLess(time.monotonic(), end, f"{proxy}/{server}: {column} is {seen}")
             time.sleep(0.02)
 
     def connect(self):
-        client = socket.create_connection(("127.0.0.1", 5000), timeout=120)
+        client = socket.create_connection(("127.0.0.1", 5000), timeout=120 * FACTOR)
         self.addCleanup(client.close)
         return client
 

@@ -13,6 +13,8 @@ import subprocess
 import tempfile
 import unittest
 
+from timeouts import FACTOR
+
 PROGRAM = (pathlib.Path(__file__).parents[3]
            / "Sources/Core/Parts/Postgres/Settings/load_settings.py").read_text(encoding="utf-8")
 SETTINGS = "postgresql:\n  authentication:\n    superuser: {username: postgres, password: old}\n"
@@ -66,7 +68,7 @@ class LoadSettingsTests(unittest.TestCase):
         return subprocess.run(
             ["unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-c", TOGETHER,
              "sh", *arguments, "--", PROGRAM],
-            input=json.dumps(LOGINS), capture_output=True, text=True, timeout=60, check=False,
+            input=json.dumps(LOGINS), capture_output=True, text=True, timeout=60 * FACTOR, check=False,
             cwd=self.top)
 
     def assert_loaded(self, answer, process, settings):

@@ -16,6 +16,7 @@ import unittest
 
 import psycopg2
 from test_database import Server
+from timeouts import FACTOR
 
 PARTS = pathlib.Path(__file__).parents[3] / "Sources/Core/Parts"
 MAIN = "import json, sys, migration_main; migration_main.main(json.load(sys.stdin))"
@@ -36,7 +37,7 @@ def start_server():
 
 
 def until(is_done):
-    deadline = time.monotonic() + 90
+    deadline = time.monotonic() + 90 * FACTOR
     while not (result := is_done()):
         assert time.monotonic() < deadline, "timed out"
         time.sleep(0.05)
@@ -83,7 +84,7 @@ class Migrating(unittest.TestCase):
     def act(self, action):
         outcome = subprocess.run(
             [sys.executable, "-B", "-c", MAIN], input=json.dumps({**self.request, "action": action}), text=True,
-            capture_output=True, timeout=150, check=False, env={
+            capture_output=True, timeout=150 * FACTOR, check=False, env={
                 "PYTHONPATH": f"{PARTS}/Migration:{PARTS}/Postgres/Database", "PGDATA": self.cluster.folder + "/data"})
         self.assertNotIn("mover-secret", outcome.stdout + outcome.stderr)
         self.assertNotIn("Traceback", outcome.stderr)

@@ -12,6 +12,7 @@ import unittest
 
 from archive_lab import PROJECT, Member, Store, new_folder
 from test_database import OWNER
+from timeouts import FACTOR
 
 PROGRAMS = {file.stem: file for file in PROJECT.glob("Sources/Core/Parts/Postgres/*/*.sh")}
 
@@ -83,7 +84,7 @@ class OwnTimelineTests(unittest.TestCase):
         return subprocess.run(
             ["sh", PROGRAMS[name], *words], **OWNER, cwd=member.folder, text=True,
             env={**member.environment(), "ARCHIVE": str(member.folder / "backups/archive")},
-            capture_output=True, timeout=120, check=False)
+            capture_output=True, timeout=120 * FACTOR, check=False)
 
     def lead(self, member):
         """As Patroni does it: a standby at first, which follows the newest timeline there is."""

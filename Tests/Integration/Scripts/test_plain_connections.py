@@ -14,6 +14,7 @@ import time
 import unittest
 
 from test_database import OWNER, Server
+from timeouts import FACTOR
 
 GOLDEN = pathlib.Path(__file__).parents[2] / "Unit/RenderingTests/Golden"
 NETWORK = 0x40000000  # CLONE_NEWNET
@@ -79,7 +80,7 @@ class PlainConnectionTests(unittest.TestCase):
 
         cls.addClassCleanup(stop)
         # Beside a build it may take seconds to listen.
-        end = time.monotonic() + 60
+        end = time.monotonic() + 60 * FACTOR
         for port in ("5000", "5001"):
             while True:
                 try:

@@ -11,6 +11,7 @@ import subprocess
 import unittest
 
 from test_database import SQL, Server
+from timeouts import FACTOR
 
 PARTS = pathlib.Path(__file__).parents[3] / "Sources/Core/Parts"
 RIGHTS = (PARTS / "Postgres/Roles/rights.sql").read_text(encoding="utf-8")
@@ -34,7 +35,7 @@ class RoleTests(unittest.TestCase):
         self.server.prepare(SQL.with_name("roles.sql"), **{"RIGHTS\n": RIGHTS})
 
     def piped(self, words, text="", **more):
-        return subprocess.run(words, input=text, text=True, capture_output=True, check=False, timeout=60,
+        return subprocess.run(words, input=text, text=True, capture_output=True, check=False, timeout=60 * FACTOR,
                               env={**os.environ, "PGHOST": self.server.folder, **more})
 
     def look(self):

@@ -10,6 +10,7 @@ import subprocess
 import unittest
 
 from test_database import SQL, Server
+from timeouts import FACTOR
 
 RESTORE = pathlib.Path(__file__).parents[3] / "Sources/Core/Parts/Backups/restored_table.sh"
 LOOKUP = ("create function matriarch_pooler.user_lookup(in i_username text, out uname text, out phash text)"
@@ -49,7 +50,7 @@ class RestoredTableTests(OwnedDatabase):
         program = RESTORE.read_text(encoding="utf-8").replace("export PGHOST=", ": ")
         guard = SQL.with_name("restored-schema.sql").read_text(encoding="utf-8")
         return subprocess.run(["sh", "-c", program, "sh", verb, "shop", "restored", "film", guard], input=text,
-                              text=True, capture_output=True, check=False, timeout=60,
+                              text=True, capture_output=True, check=False, timeout=60 * FACTOR,
                               env={**os.environ, "PGHOST": self.server.folder})
 
     def restore(self):

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`scripts/test` with made-up parts: what fails is told, and the lab's engine does not stay behind."""
+"""`scripts/test`, `scripts/demo` and `scripts/with-lab` with made-up parts: a failed part fails its tier, and no process stays behind."""
 
 import fcntl
 import os
@@ -11,18 +11,22 @@ import tempfile
 import time
 import unittest
 
+from timeouts import FACTOR
+
 SCRIPT = pathlib.Path(__file__).resolve().parents[3] / "scripts/test"
-PARTS = ("scripts/deps", "scripts/lint-scripts", "scripts/run-tests", "scripts/with-lab", "Tests/Lab/lab",
+PARTS = ("scripts/deps", "scripts/lint-scripts", "scripts/run-tests", "scripts/demo-lab", "scripts/demo-recorded",
+         "scripts/play", "Tests/Lab/lab",
          "Tests/Staged/run", "Tests/Integration/Manual/draw", "bin/swift")
 # Notes that it was called. Then it fails, or runs until it is ended, if it was told to.
 PART = """#!/bin/sh
 call="${0##*/} $*"
 echo "$call" >>"$PLACE/calls"
 case "$call" in
-  $FAILING*) exit 1 ;;
+  $FAILING*) echo "lab: the reason" >&2; exit 1 ;;
   $LASTING*) echo $$ >>"$PLACE/lasting"; exec sleep 600 ;;
 esac
 """
+SCRIPT_TEST = "Tests/Integration/Scripts/test_one.py"
 STOP = "lab engine stop"
 
 
@@ -33,10 +37,9 @@ class WholeRun(unittest.TestCase):
         self.place = pathlib.Path(folder.name)
         for part in PARTS:
             self.write(part, PART)
-        for tests in ("Tests/Integration/Scripts",):
-            self.write(f"{tests}/test_one.py", self.python("pass"))
-        for script in (SCRIPT, SCRIPT.with_name("test-scripts")):
-            shutil.copy(script, self.place / "scripts")
+        self.write(SCRIPT_TEST, self.python("pass"))
+        for name in ("test", "test-scripts", "demo", "with-lab"):
+            shutil.copy(SCRIPT.with_name(name), self.place / "scripts")
 
     def write(self, path, text):
         file = self.place / path
@@ -47,72 +50,100 @@ class WholeRun(unittest.TestCase):
     def python(self, statement):
         return f"import unittest\nclass T(unittest.TestCase):\n    def test(self): {statement}\n"
 
-    def start(self, failing="nothing", lasting="nothing"):
+    def start(self, line, failing="nothing", lasting="nothing", **variables):
+        self.write("calls", "")
         environment = {"PATH": f"{self.place}/bin:/usr/bin:/bin", "PLACE": str(self.place),
-                       "FAILING": failing, "LASTING": lasting, "TEST_BUILD": "", "COMPUTING": "Computing",
+                       "FAILING": failing, "LASTING": lasting, **variables,
                        "MATRIARCH_LAB_HOME": str(self.place)}
         # Whoever runs this by nohup, or in the background, has signals ignored, and children inherit that.
-        command = ["env", "--default-signal", self.place / "scripts/test"]
+        command = ["env", "--default-signal", "-C", self.place, *f"scripts/{line}".split()]
         return subprocess.Popen(command, env=environment, text=True,
                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                 stderr=subprocess.STDOUT, start_new_session=True)
 
-    def run_all(self, **more):
-        process = self.start(**more)
-        text = process.communicate(timeout=300)[0]
-        return process.returncode, text.splitlines()[-1], self.calls()
+    def run_all(self, line, **more):
+        process = self.start(line, **more)
+        text = process.communicate(timeout=300 * FACTOR)[0]
+        return process.returncode, text, self.calls()
 
     def calls(self):
-        return (self.place / "calls").read_text().splitlines()
+        return [line.strip() for line in (self.place / "calls").read_text().splitlines()]
 
-    def test_all_parts_pass(self):
-        status, last, calls = self.run_all()
-        self.assertEqual((status, last), (0, "All passed."))
-        self.assertTrue(any(call.startswith("with-lab ") for call in calls))
-        self.assertNotIn(STOP, calls, "with-lab ends the engine itself")
+    def test_the_unit_tier_never_uses_the_lab_and_names_the_other_tiers(self):
+        status, text, calls = self.run_all("test unit")
+        self.assertEqual((status, {call.split()[0] for call in calls}), (0, {"deps", "swift", "lint-scripts", "run-tests"}))
+        self.assertRegex(text, r"(?s)All passed\..*make integration.*make release-test.*make drills")
+
+    def test_the_integration_tier_ends_with_the_main_job_and_stops_the_engine(self):
+        status, text, calls = self.run_all("test integration")
+        self.assertEqual((status, text.splitlines()[-1]), (0, "All passed."))
+        self.assertEqual(calls[-3:], ["run-tests --skip-build --filter MainJobTests", "lab down", STOP])
 
     def test_every_part_that_fails_ends_the_run_and_the_engine(self):
-        for part in ("swift build", "run-tests", "run all", "draw --check", "lab build", "with-lab"):
+        for tier, parts in (("unit", ("swift build", "run-tests*--filter", "run-tests*LabTests")),
+                            ("integration", ("swift build", "run all", "draw --check", "lab build", "run-tests"))):
+            for part in parts:
+                with self.subTest(tier=tier, part=part):
+                    status, text, calls = self.run_all(f"test {tier}", failing=part)
+                    self.assertEqual((status, text.splitlines()[-1]), (1, "Failed: the parts above say why."))
+                    self.assertEqual(calls[-1] == STOP, "lab engine start" in calls)
+
+    def test_linters_and_missing_privileges_fail_before_the_build(self):
+        for tier, part in (("unit", "swift format"), ("unit", "lint-scripts"), ("integration", "lab check")):
             with self.subTest(part):
-                (self.place / "calls").unlink(missing_ok=True)
-                status, last, calls = self.run_all(failing=part)
-                self.assertEqual((status, last), (1, "Failed: the parts above say why."))
-                self.assertEqual(calls[-1], STOP)
+                status, _, calls = self.run_all(f"test {tier}", failing=part)
+                self.assertEqual((status, calls[-1][:len(part)]), (1, part))
+                self.assertNotIn("swift build --build-tests", calls)
 
-    def test_a_slip_of_formatting_is_told_before_anything_begins(self):
-        status, _, calls = self.run_all(failing="swift format")
-        self.assertEqual(status, 1)
-        self.assertTrue(calls[-1].startswith("swift format"))
-
-    def test_a_finding_of_the_linters_ends_the_run(self):
-        status, _, calls = self.run_all(failing="lint-scripts")
-        self.assertEqual((status, calls[-1].strip()), (1, "lint-scripts"))
-
-    def test_so_does_a_test_of_the_scripts(self):
-        for tests in ("Tests/Integration/Scripts",):
-            with self.subTest(tests):
-                self.write(f"{tests}/test_one.py", self.python("self.fail()"))
-                self.assertEqual(self.run_all()[0], 1)
-                self.write(f"{tests}/test_one.py", self.python("pass"))
+    def test_a_failed_script_test_fails_the_run_and_so_does_a_skipped_one_in_ci(self):
+        self.write(SCRIPT_TEST, self.python("self.fail()"))
+        self.assertEqual(self.run_all("test integration")[0], 1)
+        self.write(SCRIPT_TEST, self.python("self.skipTest('needs more')"))
+        status, text, _ = self.run_all("test integration")
+        self.assertEqual((status, "needs more" in text), (0, True))
+        self.assertEqual(self.run_all("test integration", MATRIARCH_NO_SKIPS="1")[0], 1)
 
     def test_the_engine_of_another_run_stays(self):
         with open(self.place / "run.lock", "w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            status, _, calls = self.run_all(failing="swift build")
-        self.assertEqual(status, 1)
+            status, _, calls = self.run_all("test integration")
+        self.assertEqual(status, 75)
         self.assertNotIn(STOP, calls)
 
+    def test_servers_are_kept_on_request_but_not_after_a_failure(self):
+        self.assertEqual(self.run_all("with-lab true", MATRIARCH_LAB_KEEP="1")[2][-1], "lab reset")
+        self.assertEqual(self.run_all("with-lab false", MATRIARCH_LAB_KEEP="1")[2][-1], STOP)
+
+    def test_the_demo_leaves_its_cluster_running(self):
+        status, _, calls = self.run_all("demo")
+        self.assertEqual((status, calls[0], calls[-2:]), (0, "lab check", ["demo-lab", "play"]))
+
+    def test_the_demo_falls_back_if_the_lab_cannot_run_except_in_ci(self):
+        for part in ("lab check", "lab deps", "lab engine start", "lab up"):
+            with self.subTest(part):
+                status, text, calls = self.run_all("demo", failing=part)
+                self.assertEqual((status, calls[-1]), (0, "demo-recorded the reason"))
+                self.assertIn("The lab cannot run here: the reason", text)
+                self.assertEqual(self.run_all("demo", failing=part, MATRIARCH_NO_SKIPS="1")[0], 1)
+
+    def test_the_demo_does_not_hide_a_failure_of_the_program(self):
+        for part in ("swift build", "demo-lab"):
+            with self.subTest(part):
+                status, _, calls = self.run_all("demo", failing=part)
+                self.assertEqual((status, calls[-1]), (1, STOP))
+
     def test_what_interrupts_it_ends_what_it_started(self):
-        for number, status in ((signal.SIGTERM, 143), (signal.SIGHUP, 129)):
-            with self.subTest(number):
-                (self.place / "lasting").unlink(missing_ok=True)
-                process = self.start(lasting="*build")
-                self.wait(lambda: len(self.lasting()) == 2)
-                os.killpg(process.pid, number)
-                text = process.communicate(timeout=300)[0]
-                self.assertEqual((process.returncode, text.splitlines()[-1]), (status, "Interrupted."))
-                self.assertEqual(self.calls()[-1], STOP)
-                self.wait(lambda: not any(map(self.runs, self.lasting())))
+        for tier, processes in (("unit", 2), ("integration", 1)):
+            for number, status in ((signal.SIGTERM, 143), (signal.SIGHUP, 129)):
+                with self.subTest(tier=tier, signal=number):
+                    (self.place / "lasting").unlink(missing_ok=True)
+                    process = self.start(f"test {tier}", lasting="run-tests")
+                    self.wait(lambda: len(self.lasting()) == processes)
+                    os.killpg(process.pid, number)
+                    text = process.communicate(timeout=300 * FACTOR)[0]
+                    self.assertEqual((process.returncode, text.splitlines()[-1]), (status, "Interrupted."))
+                    self.assertEqual(self.calls()[-1] == STOP, tier == "integration")
+                    self.wait(lambda: not any(map(self.runs, self.lasting())))
 
     def lasting(self):
         file = self.place / "lasting"
@@ -125,7 +156,7 @@ class WholeRun(unittest.TestCase):
             return False
 
     def wait(self, is_true):
-        end = time.monotonic() + 300
+        end = time.monotonic() + 300 * FACTOR
         while not is_true():
             self.assertLess(time.monotonic(), end)
             time.sleep(0.01)

@@ -1,0 +1,5 @@
+"""The multiplier of the timeouts that end a hanging test. docs/tests.md describes the variable."""
+
+import os
+
+FACTOR = int(os.environ.get("MATRIARCH_TEST_TIMEOUT_FACTOR") or 1)
