@@ -13,8 +13,7 @@ let strict: [SwiftSetting] = [
     // These options are here, so that `make`, `swift build` and `swift test` share one incremental build. Each
     // batch parses its whole module again, so a few large batches take less time than many small ones.
     .unsafeFlags(
-        ["-driver-batch-size-limit", "200", "-index-ignore-system-modules"]
-            + ["-Xfrontend", "-gline-tables-only"],
+        ["-driver-batch-size-limit", "200", "-index-ignore-system-modules"],
         .when(configuration: .debug)),
     // This compiles faster than -O (docs/decisions/0018-one-library-components-and-an-engine.md).
     .unsafeFlags(["-Osize"], .when(configuration: .release)),
