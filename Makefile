@@ -185,9 +185,9 @@ package: ## Build the packages that people install: .build/packages
 	packaging/build
 
 .PHONY: package-test
-package-test: package ## Install each package into bare Debian 12 and 13, and use it on the lab
+package-test: package ## Install each package into bare Debian 12 and 13, and use it on the lab (DEBIAN=trixie: only one)
 	$(LAB) deps
-	scripts/with-lab packaging/test
+	scripts/with-lab packaging/test $(DEBIAN)
 
 .PHONY: clean
 clean: ## Remove what was built
