@@ -141,8 +141,8 @@ is_current() {
     local made now
     made=$("$DOCKER" container inspect -f "{{.Image}}{{index .Config.Labels \"$PREFIX.images\"}}" \
         "$(container_of "$1")" 2>/dev/null) || return 1
-    # A server keeps the images that it has pulled, so it is recreated when their source changes.
-    now=$("$DOCKER" image inspect -f '{{.Id}}' "$(image_of "$1")") && [ "$made" = "$now$IMAGE_SOURCE" ]
+    # A server keeps the images that it has pulled, so it is recreated when their source or their files change.
+    now=$("$DOCKER" image inspect -f '{{.Id}}' "$(image_of "$1")") && [ "$made" = "$now$(hash_of . "$IMAGE_SOURCE")" ]
 }
 
 has_started() {
@@ -160,7 +160,7 @@ server_create() {
     done
     # shellcheck disable=SC2086 # lists of words
     "$DOCKER" run -d --name "$(container_of "$server")" --hostname "$server" \
-        --label "$PREFIX=server" --label "$PREFIX.images=$IMAGE_SOURCE" \
+        --label "$PREFIX=server" --label "$PREFIX.images=$(hash_of . "$IMAGE_SOURCE")" \
         $init --cgroupns private $ISOLATION $mounts \
         --network "$(network_of "$server")" --ip "$(address_of "$server")" "${hosts[@]}" \
         --env "LAB_POOL=$(pool_of "$server")" --env "LAB_REGISTRY=$registry" \
