@@ -60,7 +60,8 @@ SUITES = {
     "SecretsNowhereTests": [Tests(16, shards=3)],
     "TakeoverPageTests": [Tests(12)],
     "ThreeServerTests": [Tests(18)],
-    "UpgradeTests": [Tests(7, "guide", release=True), Tests(9, "kills"), Tests(9)],
+    # The later tests continue with the image that the first one rolls out.
+    "UpgradeTests": [Tests(19)],
 }
 LAB_TEST = ["make", "lab-test"]
 
@@ -89,6 +90,7 @@ def all_parts() -> list[Part]:
         Part("test-optimised", ["make", "test-optimised"], 15, is_for_release=True),
         # An alias made a man page impossible to index.
         Part("man-pages", ["make", "man-test"], 1, is_for_release=True, needs_lab=False),
+        Part("one-upgrade", LAB_TEST + ["SUITE=UpgradeTests/guide"], 7, is_for_release=True),
         Part("six-faults", LAB_TEST + ["SUITE=FaultTests"], 9, is_for_release=True),
     ]
     # `make integration` runs the main job.
@@ -101,7 +103,8 @@ def all_parts() -> list[Part]:
             parts += suite_parts(suite, "minio", MATRIARCH_LAB_MINIO=minio)
     return parts + [
         Part("published-images", ["scripts/with-lab", "Tests/Lab/published-images"], 3),
+        # About half of each estimate below is an optimized build, which is reused until the sources change.
         Part("fuzz-short", ["make", "fuzz-short"], 18, needs_lab=False),
-        Part("mutate", ["make", "mutate"], 20, needs_lab=False),
-        Part("package-test", ["make", "package-test"], 20),
+        Part("mutate", ["make", "mutate"], 25, needs_lab=False),
+        *(Part(f"package-test-{name}", ["make", "package-test", f"DEBIAN={name}"], 25) for name in ("bookworm", "trixie")),
     ]

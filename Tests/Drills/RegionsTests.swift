@@ -11,7 +11,7 @@ extension LabTests {
         @Test("a cluster across regions survives the loss of a zone, and is restored")
         func failures() throws { try perform("failover", "partition", "restore") }
 
-        @Test("a cluster across regions keeps its leader for an hour despite packet loss")
+        @Test("a cluster across regions keeps its leader despite packet loss")
         func quiet() throws { try perform("quiet") }
 
         private func perform(_ stages: String...) throws {

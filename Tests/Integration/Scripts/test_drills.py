@@ -64,11 +64,14 @@ class DrillsTests(unittest.TestCase):
         self.output = outcome.stdout
         return outcome.returncode, ran.read_text().split()[1:]
 
-    def test_a_failed_part_stops_no_other_and_is_first_next_time(self):
+    def test_a_failed_part_stops_no_other_and_is_first_after_the_next_commit(self):
         failure = self.write(".build/fail-one-2", "")
         self.assertEqual(self.drills(), (1, ["one-1", "one-2", "long"]))
         self.assertIn("make drills PARTS='one-2'", self.output)
+        self.assertEqual(self.drills(), (1, ["one-1", "one-2", "long"]))
         failure.unlink()
+        self.write("fix", "")
+        self.commit()
         self.assertEqual(self.drills(), (0, ["one-2", "one-1", "long"]))
 
     def test_a_part_that_does_not_fit_waits_for_a_larger_budget(self):
@@ -145,7 +148,7 @@ class PartsTests(unittest.TestCase):
         variables = {part.name: part.variables for part in self.parts}
         self.assertEqual(len(variables), len(self.parts))
         self.assertEqual(variables["minio-BackupTests-rest"]["MATRIARCH_LAB_MINIO"], "/bin/minio")
-        self.assertEqual(variables["newest-UpgradeTests-guide"]["MATRIARCH_LAB_AGE"], "newest")
+        self.assertEqual(variables["newest-UpgradeTests"]["MATRIARCH_LAB_AGE"], "newest")
 
 
 if __name__ == "__main__":

@@ -23,6 +23,7 @@ call="${0##*/} $*"
 echo "$call" >>"$PLACE/calls"
 case "$call" in
   $FAILING*) echo "lab: the reason" >&2; exit 1 ;;
+  "lab reset") [ -n "${HAS_SERVERS:-}" ] ;;
   $LASTING*) echo $$ >>"$PLACE/lasting"; exec sleep 600 ;;
 esac
 """
@@ -86,7 +87,7 @@ class WholeRun(unittest.TestCase):
                 with self.subTest(tier=tier, part=part):
                     status, text, calls = self.run_all(f"test {tier}", failing=part)
                     self.assertEqual((status, text.splitlines()[-1]), (1, "Failed: the parts above say why."))
-                    self.assertEqual(calls[-1] == STOP, "lab engine start" in calls)
+                    self.assertEqual(calls.count(STOP), calls.count("lab engine start"))
 
     def test_linters_and_missing_privileges_fail_before_the_build(self):
         for tier, part in (("unit", "swift format"), ("unit", "lint-scripts"), ("integration", "lab check")):
@@ -111,8 +112,8 @@ class WholeRun(unittest.TestCase):
         self.assertNotIn(STOP, calls)
 
     def test_servers_are_kept_on_request_but_not_after_a_failure(self):
-        self.assertEqual(self.run_all("with-lab true", MATRIARCH_LAB_KEEP="1")[2][-1], "lab reset")
-        self.assertEqual(self.run_all("with-lab false", MATRIARCH_LAB_KEEP="1")[2][-1], STOP)
+        self.assertEqual(self.run_all("with-lab true", MATRIARCH_LAB_KEEP="1", HAS_SERVERS="1")[2][-1], "lab reset")
+        self.assertEqual(self.run_all("with-lab false", MATRIARCH_LAB_KEEP="1", HAS_SERVERS="1")[2][-1], STOP)
 
     def test_the_demo_leaves_its_cluster_running(self):
         status, _, calls = self.run_all("demo")

@@ -6,7 +6,8 @@ import Testing
 @Suite("The demo on a recorded observation", .ownThreads)
 struct RecordedDemoTests {
     private let remedy =
-        "To record the files again, run: make demo && cp .build/demo/recorded/* examples/demo"
+        "To revert an edit, run: git checkout examples/demo\n"
+        + "To record the files again, run: make demo && cp .build/demo/recorded/* examples/demo"
 
     @Test("README's plan command finds no drift between the manifest and the observation")
     func isCurrent() throws {
