@@ -1,3 +1,4 @@
+#!/usr/bin/python3
 """The manual as `make install` and the packages bring it."""
 
 import pathlib
@@ -15,3 +16,7 @@ class InstalledDocs(unittest.TestCase):
                      for link in re.findall(r"\]\(([^)#:]+)[)#]", page.read_text())]
             self.assertGreater(len(links), 100)
             self.assertEqual([link for link in links if not link.exists()], [])
+
+
+if __name__ == "__main__":
+    unittest.main()

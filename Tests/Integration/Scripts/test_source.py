@@ -1,3 +1,4 @@
+#!/usr/bin/python3
 """What a controller takes from a repository, with the real git and ssh-keygen."""
 
 import os
@@ -116,3 +117,7 @@ class Source(unittest.TestCase):
         said = self.type(f"cd state/source; sh {SCRIPT} fetch ~/origin main ''; sh {SCRIPT} commits ~/signers").splitlines()
         self.assertEqual([line.split()[:4] for line in said if line.startswith("approval")], [["approval", "ada", "shop", "good"]])
         self.assertEqual(sum(line.startswith("note") for line in said), 2, said)
+
+
+if __name__ == "__main__":
+    unittest.main()

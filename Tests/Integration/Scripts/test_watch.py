@@ -1,3 +1,4 @@
+#!/usr/bin/python3
 """The witness follows a server's events, here from a mock of docker."""
 
 import contextlib
@@ -22,3 +23,7 @@ class ServerTests(unittest.TestCase):
             server.watch(stopping)
         server.heard.take.assert_called_once_with({"Action": "kill"})
         self.assertIn("OCI runtime exec failed", errors.getvalue())
+
+
+if __name__ == "__main__":
+    unittest.main()
