@@ -58,7 +58,7 @@ class RestoreTests(ArchiveCase):
         label.rename(label.with_name("part_009.tar.lz4"))
         files = backup / "files_metadata.json"
         files.write_text(files.read_text().replace(label.name, "part_009.tar.lz4"))
-        shutil.copytree(backup.parents[2], backup.parents[2] / "older-walg-damaged")
+        shutil.copytree(backup.parents[2], backup.parents[3] / "older-walg-damaged")
         self.assertEqual(self.member("older", "older-walg").answer("restore", "latest")["backup"], self.name)
         self.refuses([self.member("other-key", "older-walg", ENCRYPTION_KEY="another")],
                      "The encryption key is not that of the backup.", ["check latest"])
