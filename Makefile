@@ -19,7 +19,6 @@ SKIP   :=
 MINUTES ?= 30
 MINIO  ?= $(shell command -v minio)
 LAB    := Tests/Lab/lab
-SOURCES := Package.swift Sources Tests
 PROGRAM := .build/release/matriarch
 
 # The Swift runtime goes into the binary, so that it runs where no Swift is installed. The rest makes
@@ -78,7 +77,7 @@ check unit: test
 
 .PHONY: lint
 lint: test-deps ## Lint the formatting of Swift, and new shell and Python files
-	swift format lint --strict --recursive --parallel $(SOURCES)
+	scripts/each-swift-file swift format lint --strict --parallel
 	scripts/lint-scripts
 
 .PHONY: test-build
@@ -159,7 +158,7 @@ fuzz-short: deps ## The same 5,000 changes of the kept inputs for each parser, e
 
 .PHONY: format
 format: ## Format the sources in place
-	swift format --in-place --recursive --parallel $(SOURCES)
+	scripts/each-swift-file swift format --in-place --parallel
 
 .PHONY: install
 install: build ## Install the program, its manual, completions, systemd units, schemas and examples under PREFIX

@@ -39,7 +39,7 @@ class WholeRun(unittest.TestCase):
         for part in PARTS:
             self.write(part, PART)
         self.write(SCRIPT_TEST, self.python("pass"))
-        for name in ("test", "test-scripts", "demo", "with-lab"):
+        for name in ("test", "test-scripts", "demo", "with-lab", "each-swift-file"):
             shutil.copy(SCRIPT.with_name(name), self.place / "scripts")
 
     def write(self, path, text):
