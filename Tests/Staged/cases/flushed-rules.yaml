@@ -8,7 +8,7 @@ world:
   patroni:
     members:
       postgres-1: { replication: [{ application_name: postgres-3, client_addr: 10.0.0.3, state: streaming, sync_state: async }] }
-      postgres-2: { replication_state: null, dcs_last_seen: 1798000000, listed: { state: running } }
+      postgres-2: { replication_state: null, without_etcd: 3600, listed: { state: running } }
   docker:
     activity:
       postgres-2: |-
