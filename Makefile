@@ -48,7 +48,7 @@ test-deps: ## The same, and the programs that the unit tests run against
 
 .PHONY: build
 build: deps ## Build the program: .build/release/matriarch
-	@echo 'The compiler prints nothing while it optimizes Core, which takes up to ten minutes on a slow machine.'
+	@echo 'The compiler prints nothing while it optimizes Core, which takes over ten minutes on a slow machine.'
 	$(FAST_MALLOC) swift build $(RELEASE) --product matriarch
 
 .PHONY: test

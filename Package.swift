@@ -15,8 +15,6 @@ let strict: [SwiftSetting] = [
     .unsafeFlags(
         ["-driver-batch-size-limit", "200", "-index-ignore-system-modules"],
         .when(configuration: .debug)),
-    // This compiles faster than -O (docs/decisions/0018-one-library-components-and-an-engine.md).
-    .unsafeFlags(["-Osize"], .when(configuration: .release)),
 ]
 
 /// Tests of a release build run what is shipped, optimised, from code that only calls it: that code
