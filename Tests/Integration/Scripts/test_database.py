@@ -31,11 +31,11 @@ def programs():
 
 
 class Server:
-    def __init__(self):
+    def __init__(self, directory=None):
         self.folder = tempfile.mkdtemp(prefix="matriarch-")
         if OWNER:
             shutil.chown(self.folder, **OWNER)
-        self.programs = programs()
+        self.programs = directory or programs()
         self.run("initdb", "-D", self.folder + "/data", "-U", "postgres", "-A", "trust", "-N")
         # Autovacuum would take transaction ids and locks, and change statistics, at moments that no test chooses.
         options = f"-c listen_addresses= -c unix_socket_directories={self.folder} -c fsync=off -c autovacuum=off"

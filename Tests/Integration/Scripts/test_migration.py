@@ -2,6 +2,7 @@
 """The migration's program between two real PostgreSQL servers. Each trap of logical replication has a test.
 
 The source's role is no superuser. Matriarch's planner is not involved, so the tests call the actions in its order.
+SOURCE_PROGRAMS and CLUSTER_PROGRAMS choose other versions, as directories such as /usr/lib/postgresql/18/bin.
 """
 
 import contextlib
@@ -25,8 +26,8 @@ SETTINGS = {"wal_level": "logical", "logging_collector": "on", "log_destination"
 FENCED = "writes to this database are disabled"
 
 
-def start_server():
-    server = Server()
+def start_server(variable):
+    server = Server(os.environ.get(variable))
     server.sql("postgres", *(f"alter system set {name} = '{value}'" for name, value in SETTINGS.items()),
                "create role app login password 'same on both'")
     rules = pathlib.Path(server.folder, "data/pg_hba.conf")
@@ -47,9 +48,9 @@ def until(is_done):
 class Migrating(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.source = start_server()
+        cls.source = start_server("SOURCE_PROGRAMS")
         cls.addClassCleanup(cls.source.stop)
-        cls.cluster = start_server()
+        cls.cluster = start_server("CLUSTER_PROGRAMS")
         cls.addClassCleanup(cls.cluster.stop)
         cls.source.sql("postgres", "create role mover login replication password 'mover-secret' in role app")
         cls.cluster.sql("postgres", "create role matriarch_pooler login")
@@ -72,7 +73,7 @@ class Migrating(unittest.TestCase):
         for server, database in ((self.source, "old"), (self.cluster, "shop")):
             self.assertEqual(server.sql(database, """select (select count(*) from pg_replication_slots)
                 + (select count(*) from pg_publication) + (select count(*) from pg_subscription)
-                + (select count(*) from pg_roles where rolname = 'matriarch_migration')"""), "0")
+                + (select count(*) from pg_roles where rolname ~ '^matriarch_migration')"""), "0")
             server.sql("postgres", f"drop database {database} with (force)")
 
     def old(self, *statements, user="app"):

@@ -13,15 +13,17 @@ from pathlib import Path
 from typing import Any
 
 import migration_copy
+import migration_load
 import migration_survey
 import migration_switch
 import psycopg2  # type: ignore[import-untyped]
 from migration_sides import LOCK, Failure, Migration, reason
 
 QUESTIONS: dict[str, Callable[[Migration], dict[str, Any]]] = {
-    "survey": migration_survey.survey, "progress": migration_survey.progress}
+    "survey": migration_survey.survey, "progress": migration_survey.progress, "monitor": migration_survey.monitor}
 CHANGES: dict[str, Callable[[Migration], None]] = {
-    "load": migration_copy.load, "identify": migration_copy.identify, "share_logins": migration_copy.share_logins,
+    "load": migration_load.load, "discard": migration_load.discard,
+    "identify": migration_copy.identify, "share_logins": migration_copy.share_logins,
     "publish": migration_copy.publish, "subscribe": migration_copy.subscribe, "recopy": migration_copy.recopy,
     "analyze": migration_copy.analyze, "settle": migration_copy.settle, "finish": migration_copy.finish,
     "prove": migration_switch.prove, "prepare_rollback": migration_switch.prepare_rollback,
@@ -38,7 +40,8 @@ def perform(request: dict[str, Any]) -> None:
     if request["action"] in QUESTIONS:
         # A program that outlived a killed Matriarch may be in the middle of a switch.
         try:
-            migration.cluster.run(f"set local lock_timeout = '10s'; select pg_advisory_xact_lock_shared({LOCK})")
+            seconds = 1 if request["action"] == "monitor" else 10
+            migration.cluster.run(f"set local lock_timeout = '{seconds}s'; select pg_advisory_xact_lock_shared({LOCK})")
         except psycopg2.errors.LockNotAvailable:
             pass
         migration.read_state()

@@ -15,7 +15,7 @@ from typing import Any
 
 import psycopg2  # type: ignore[import-untyped]
 import psycopg2.errors  # type: ignore[import-untyped]
-import psycopg2.extensions  # type: ignore[import-untyped]
+from migration_address import parse_address
 
 # The name of the schema, the triggers, the publications, the subscriptions and the replication role.
 NAME = "matriarch_migration"
@@ -24,13 +24,19 @@ MARKER = f"{NAME}.marker"
 ROLLBACK_SLOT = "matriarch_rollback"
 # The advisory lock that one changing program holds in the cluster's database. pooler_route.sh waits for it.
 LOCK = "1296127058, 73"
-OPEN, CLOSED = 1, 2
+# The states of a fence. RECLAIMED is open, and says that the operator has opened the source without the cluster.
+OPEN, CLOSED, RECLAIMED = 1, 2, 3
+POOLER = "matriarch_pooler"
+# With these options, the server itself ends the session of a client that has vanished, and releases its locks.
+KEEPALIVES = "--tcp_keepalives_idle=20 --tcp_keepalives_interval=10 --tcp_keepalives_count=3"
 SPILO_EXTENSIONS = ["plpgsql", "pg_stat_statements", "pg_stat_kcache", "set_user", "pg_auth_mon"]
 
 # Values have the same text on both sides, and row security raises an error instead of hiding rows.
 SESSION = """
 set search_path = pg_catalog, pg_temp; set role = none; set row_security = off; set statement_timeout = 0;
-set idle_in_transaction_session_timeout = 0; set default_transaction_read_only = off; set jit = off;
+set tcp_keepalives_idle = 20; set tcp_keepalives_interval = 10; set tcp_keepalives_count = 3; set tcp_user_timeout = 60000;
+set lock_timeout = 0; set quote_all_identifiers = off; set default_table_access_method = heap;
+set idle_in_transaction_session_timeout = '60s'; set default_transaction_read_only = off; set jit = off;
 set default_transaction_isolation = 'read committed'; set synchronous_commit = on; set timezone = 'UTC';
 set datestyle = 'ISO, YMD'; set intervalstyle = postgres; set extra_float_digits = 3; set bytea_output = hex;
 set lc_monetary = 'C'; set standard_conforming_strings = on;
@@ -40,31 +46,6 @@ select set_config(name, '0', false) from pg_settings where name in ('idle_sessio
 SUPERUSER_SESSION = """
 set log_statement = none; set log_min_duration_statement = -1; set log_min_error_statement = panic;
 set pg_stat_statements.track_utility = off
-"""
-
-# A statement that writes holds a weak lock on `gate` until its transaction ends, so an exclusive lock on that one
-# table waits for all writers. The state is a sequence, because every snapshot sees a sequence's latest value.
-OBJECTS = f"""
-create schema {NAME};
-create table {NAME}.gate ();
-create sequence {NAME}.fence;
-create table {MARKER} (id int primary key, value text);
-insert into {MARKER} values (1, '');
-create function {NAME}.check_fence() returns trigger language plpgsql security definer
-set search_path = pg_catalog, pg_temp as $$ begin
-    lock table {NAME}.gate in row share mode;
-    if (select last_value from {NAME}.fence) = {CLOSED} then
-        raise read_only_sql_transaction using message = 'writes to this database are disabled by matriarch migrate',
-            hint = 'Connect to the other database of the migration. In a restored dump, or after migrate finish, '
-                'a superuser can allow writes with DROP SCHEMA {NAME} CASCADE.';
-    end if;
-    return null;
-end $$;
--- Backups that other roles take must keep working.
-grant usage on schema {NAME} to public;
-grant select on {NAME}.gate, {NAME}.fence, {MARKER} to public;
-drop publication if exists {NAME};
-create publication {NAME};
 """
 
 # The schemas of PostgreSQL, Spilo and Matriarch are not user data. Applications may have a `user_management` too.
@@ -103,20 +84,6 @@ def wait_until(is_done: Callable[[], object], seconds: float, interval: float = 
             return False
         time.sleep(interval)
     return True
-
-
-def parse_address(text: str) -> dict[str, str]:
-    """libpq's parameters, with defaults that notice a dead server within a minute."""
-    try:
-        given = psycopg2.extensions.parse_dsn(text.strip())
-    except psycopg2.Error:
-        # libpq's message can quote the password.
-        raise Failure("the secret is not a connection string such as postgresql://user:password@host/database. "
-                      "Percent-encode special characters in the password") from None
-    if not (given.get("host") or given.get("hostaddr")) or not given.get("user") or not given.get("dbname"):
-        raise Failure("the connection string must name a host, a user and a database")
-    return {"connect_timeout": "10", "keepalives_idle": "20", "keepalives_interval": "10", "keepalives_count": "3",
-            "tcp_user_timeout": "60000", **given}
 
 
 class Side:
@@ -171,11 +138,13 @@ class Side:
                 time.sleep(1.5)
         raise Failure(f"long transactions in the {self.name} prevent this statement: {statement}")
 
-    @cached_property
+    @property
     def schemas(self) -> list[str]:
         """The schemas that are migrated. The cluster can have others of its own, such as Supabase's."""
         others = self.migration.request["excludeSchemas"]
         if self.name == "cluster":
+            if not self.migration.state or self.migration.state.get("isLoading"):
+                return self.migration.source.schemas
             others = others + self.migration.state.get("ownSchemas", [])
         return [name for name in self.column(SCHEMAS) if name not in others]
 
@@ -203,7 +172,7 @@ class Side:
 
     def unfenced(self) -> list[str]:
         return self.names(f"""relkind in ('r', 'p') and not exists (
-            select from pg_trigger where (tgrelid, tgname, tgenabled) = (r.oid, '{NAME}', 'O'))""")
+            select from pg_trigger where (tgrelid, tgname) = (r.oid, '{NAME}') and tgenabled in ('O', 'A'))""")
 
     def unpublished(self) -> list[str]:
         return self.names(f"""relkind = 'r' and r.oid not in (select prrelid from pg_publication_rel
@@ -211,19 +180,13 @@ class Side:
 
     @property
     def fence(self) -> int | None:
-        """OPEN or CLOSED; None if this database takes part in no migration."""
+        """The state of the fence; None if this database takes part in no migration."""
         if not self.value(f"select to_regnamespace('{NAME}') is not null"):
             return None
         return int(self.value(f"select last_value from {NAME}.fence"))
 
     def set_fence(self, state: int) -> None:
         self.run(f"select setval('{NAME}.fence', %s)", state)
-
-    def add_triggers(self) -> None:
-        for table in self.unfenced():
-            self.change_table(
-                f"drop trigger if exists {NAME} on {table}; create trigger {NAME} before insert or update or delete"
-                f" or truncate on {table} for each statement execute function {NAME}.check_fence()")
 
     @cached_property
     def slot(self) -> str:
@@ -313,7 +276,10 @@ class Migration:
         return admin
 
     def connect_to_source(self, text: str) -> Side:
-        side = Side(self, "source", parse_address(text))
+        try:
+            side = Side(self, "source", parse_address(text))
+        except ValueError as error:
+            raise Failure(str(error)) from None
         if identity(side) == identity(self.cluster):
             raise Failure("the source is the cluster's own database")
         if self.state and identity(side) != self.state["source"]:
@@ -337,8 +303,17 @@ class Migration:
         return int(self.cluster.value("select left(pg_walfile_name(pg_current_wal_lsn()), 8)"), 16)
 
     def schema_digest(self) -> str:
-        """A proof says nothing about a column that is added later, whose default can differ between the sides."""
-        return hashlib.sha256(json.dumps(self.writer.tables(), sort_keys=True).encode()).hexdigest()
+        """Changes with any DDL that can change rows without replicating them, even if it is reverted afterwards.
+
+        A rewrite updates the column's catalog row, and a renaming updates the row type's. The table's file is not
+        part of the digest, because it also changes with TRUNCATE, which is replicated.
+        """
+        versions = """name, oid, pg_get_expr(relpartbound, 0), (select xmin::text from pg_type where oid = reltype),
+            (select string_agg(xmin::text, ' ' order by attnum) from pg_attribute where attrelid = r.oid and attnum > 0)"""
+        published = self.writer.column(
+            f"select r.oid from pg_publication_rel r join pg_publication p on p.oid = prpubid where pubname = '{NAME}' order by 1")
+        tables = [side.relations("relkind = 'r'", versions) for side in (self.source, self.cluster)]
+        return hashlib.sha256(json.dumps([tables, published]).encode()).hexdigest()
 
     def schema_changes(self) -> list[str]:
         """How the writer's tables differ from the follower's. Logical replication does not carry DDL."""

@@ -5,29 +5,18 @@ import time
 from typing import Any
 
 import psycopg2  # type: ignore[import-untyped]
-import psycopg2.errors  # type: ignore[import-untyped]
-from migration_sides import CLOSED, NAME, OPEN, SPILO_EXTENSIONS, Failure, Migration, Side, reason, wait_until
+import psycopg2.extensions  # type: ignore[import-untyped]
+from migration_load import common_objects
+from migration_obstacles import attachments, generated_identities, incomparable, newly_public, path_dependent, server_settings
+from migration_rows import outside_references
+from migration_schema import EXTENSIONS, Schemas, compare, extensions, setting_key
+from migration_sides import CLOSED, NAME, OPEN, POOLER, RECLAIMED, Failure, Migration, Side, reason, wait_until
 
-POOLER = "matriarch_pooler"
 LOCALE = "select pg_encoding_to_char(encoding) || ', ' || datcollate from pg_database where datname = current_database()"
-EXTENSIONS = "select extname, nspname from pg_extension join pg_namespace n on n.oid = extnamespace"
 
 
 def has_role(side: Side, role: str) -> bool:
     return bool(side.value("select pg_has_role(oid, 'usage') from pg_roles where rolname = %s", role))
-
-
-def extensions(migration: Migration) -> dict[str, str]:
-    """The source's extensions that are migrated, with their schemas."""
-    request = migration.request
-    return {name: schema for name, schema in migration.source.rows(EXTENSIONS)
-            if name not in SPILO_EXTENSIONS + request["excludeExtensions"] and schema not in request["excludeSchemas"]}
-
-
-def known_roles(migration: Migration) -> list[str]:
-    """The roles that keep their name. A role of the source does not become a superuser by having a superuser's name."""
-    ordinary = migration.source.column("select rolname from pg_roles where not rolsuper")
-    return migration.cluster.column("select rolname from pg_roles where not (rolsuper and rolname = any (%s))", ordinary)
 
 
 def unknown_roles(migration: Migration) -> list[str]:
@@ -41,24 +30,25 @@ def unknown_roles(migration: Migration) -> list[str]:
                 join pg_namespace n on n.oid = relnamespace where p.oid = objid) = any (%s))
             and not exists (select from pg_depend e where (e.classid, e.objid, e.deptype) = (d.classid, d.objid, 'e'))
         order by 1""", *[migration.source.schemas] * 3)
-    known = {*known_roles(migration), *migration.request["roles"]}
-    # `apply` grants the privileges of a Matriarch cluster's own groups from the manifest.
-    return [name for name in used if name not in known and not name.startswith(("reads:", "writes:"))]
+    return sorted(Schemas(migration).unknown.keys() & used)
 
 
-def incomparable(side: Side) -> list[str]:
-    """Tables without a key that have a column without an equality operator. The subscriber cannot find their rows."""
-    unkeyed = side.names("""relkind = 'r' and pg_has_role(relowner, 'usage') and not row_security_active(r.oid)
-        and not exists (select from pg_index where indrelid = r.oid and indimmediate and (indisprimary or indisreplident))""")
-    found = []
-    for table in unkeyed:
-        try:
-            side.run(f"explain select distinct t.* from only {table} t")
-        except psycopg2.errors.UndefinedFunction:
-            found.append(table)
-        except psycopg2.errors.SyntaxError:  # The table has no columns.
-            pass
-    return found
+def survey_start(migration: Migration) -> dict[str, Any]:
+    """What matters only before the schema is loaded."""
+    source, cluster, schemas = migration.source, migration.cluster, Schemas(migration)
+    carried, omitted = schemas.settings()
+    owner = source.value("select pg_get_userbyid(datdba) from pg_database where datname = current_database()")
+    tables = len(source.relations("relkind in ('r', 'p')", with_excluded=True))
+    return dict(
+        roleDifferences=list(schemas.role_differences(is_loaded=False).values()),
+        copiedSettings=sorted({setting_key(*key) for key in carried} - schemas.accepted), omittedSettings=omitted + server_settings(migration),
+        newOwner=None if schemas.targets.get(owner) == schemas.owner else schemas.owner,
+        attachments=attachments(migration), newlyPublic=newly_public(migration), pathDependent=path_dependent(migration),
+        outsideReferences=[row[0] for row in outside_references(source)],
+        generatedColumns=source.names("relkind = 'r' and exists (select from pg_attribute where attrelid = r.oid and attgenerated = 's')"),
+        unownedViews=[] if migration.source_admin.is_superuser else source.names("relkind = 'm' and not pg_has_role(relowner, 'usage')"),
+        smallLockTables=[side.name for side in (source, cluster) if tables > side.value(
+            "select current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int")])
 
 
 def survey_source(migration: Migration) -> dict[str, Any]:
@@ -103,8 +93,8 @@ def survey_source(migration: Migration) -> dict[str, Any]:
             "select unnest(extconfig)::regclass::text from pg_extension where extname = any (%s) order by 1", list(wanted)),
         subscriptions=source.column(f"""select subname from pg_subscription where subname <> '{NAME}' and subenabled
             and subdbid = (select oid from pg_database where datname = current_database()) order by 1"""),
-        settings=source.column("""select unnest(setconfig) from pg_db_role_setting where setrole = 0
-            and setdatabase = (select oid from pg_database where datname = current_database()) order by 1"""),
+        generatedIdentities=generated_identities(source),
+        publicationsOfAllTables=source.column("select pubname from pg_publication where puballtables order by 1"),
         missingExtensions=sorted(name for name in wanted if name not in available),
         movedExtensions=[f"{name} ({schema} in the source, {installed[name]} in the cluster)"
                          for name, schema in sorted(wanted.items()) if installed.get(name, schema) != schema],
@@ -144,7 +134,8 @@ def survey_logins(migration: Migration) -> dict[str, list[str]]:
         if role in found and shared.get(role) == digest(found[role]):
             logins["shared"].append(role)
         else:
-            logins["pending" if role in found and log_in(migration, role) else "refused"].append(role)
+            is_possible = role in found and role not in migration.state.get("refusedLogins", [])
+            logins["pending" if is_possible and log_in(migration, role) else "refused"].append(role)
     return logins
 
 
@@ -174,15 +165,43 @@ def is_settled(migration: Migration) -> bool:
             and (not writer.has_slot or follower.subscription("subenabled") is not False))
 
 
+def slot_state(side: Side) -> dict[str, Any] | None:
+    slot = side.rows(
+        """select active, (pg_current_wal_lsn() - confirmed_flush_lsn)::bigint, (pg_current_wal_lsn() - restart_lsn)::bigint
+        from pg_replication_slots where slot_name = %s and restart_lsn is not null""", [side.slot])
+    return dict(isActive=slot[0][0], lagBytes=slot[0][1] or 0, retainedBytes=slot[0][2]) if slot else None
+
+
+def monitor(migration: Migration) -> dict[str, Any]:
+    """The slots of both sides, for `status`. It has no secrets, so it logs in to the source as the subscription does."""
+    address = migration.cluster.subscription("subconninfo")
+    result: dict[str, Any] = dict(writer=migration.state.get("writer") if address else None, cluster=slot_state(migration.cluster))
+    try:
+        if address:
+            source = migration.connect_to_source(psycopg2.extensions.make_dsn(address, connect_timeout=3))
+            source.run("set statement_timeout = '3s'")
+            result.update(source=slot_state(source), writableSides=sum(side.fence != CLOSED for side in (source, migration.cluster)))
+            if result["source"]:
+                # A table whose copy is stuck has a slot of its own.
+                result["source"]["retainedBytes"] = source.value(
+                    """select max(pg_current_wal_lsn() - restart_lsn)::bigint from pg_replication_slots
+                    where slot_name = %s or slot_name ~ %s""", source.slot, f"^pg_{migration.cluster.subscription('oid')}_sync_") or 0
+    except (psycopg2.Error, Failure) as error:
+        result["sourceError"] = reason(error)
+    return result
+
+
 def survey_replication(migration: Migration) -> dict[str, Any]:
     writer, follower = migration.writer, migration.follower
-    slot = writer.rows(
-        """select active, (pg_current_wal_lsn() - confirmed_flush_lsn)::bigint, (pg_current_wal_lsn() - restart_lsn)::bigint
-        from pg_replication_slots where slot_name = %s and restart_lsn is not null""", [writer.slot])
+    changes, is_reclaimed = migration.schema_changes(), follower.fence == RECLAIMED
+    try:
+        differences = compare(migration, remembers=False) if migration.state.get("isAnalyzed") and not changes else []
+    except Failure as error:
+        # This must stop a cutover, but neither a rollback nor `finish`.
+        differences = [f"the definitions could not be compared: {reason(error)}"]
     return dict(
-        isSettled=is_settled(migration), isFenced=writer.fence == CLOSED,
-        slot=dict(isActive=slot[0][0], lagBytes=slot[0][1] or 0, retainedBytes=slot[0][2]) if slot else None,
-        schemaChanges=migration.schema_changes(), unfollowed=migration.unfollowed(),
+        isSettled=is_settled(migration), isFenced=writer.fence == CLOSED and not is_reclaimed, isReclaimed=is_reclaimed,
+        slot=None if is_reclaimed else slot_state(writer), schemaChanges=changes, differences=differences, unfollowed=migration.unfollowed(),
         copying=sum(not is_ready for is_ready in follower.subscribed().values()),
         error=migration.last_error() if follower is migration.cluster else None)
 
@@ -195,15 +214,21 @@ def survey(migration: Migration) -> dict[str, Any]:
         missingRoles=sorted({*filter(None, migration.request["roles"].values())}
                             - {*cluster.column("select rolname from pg_roles")})))
     if state:
-        result["state"] = {key: state.get(key) for key in ("writer", "isFollowing", "isAnalyzed", "proof", "isFinishing")}
+        result["state"] = {key: state.get(key) for key in ("writer", "isFollowing", "isAnalyzed", "proof", "isFinishing", "isLoading")}
     if migration.request["skipsSource"]:
         return result
     try:
         result["source"] = survey_source(migration)
         result["logins"] = survey_logins(migration)
-        if not state:
-            cluster.schemas = migration.source.schemas
-            result["cluster"]["tables"] = [row[0] for row in cluster.relations("true", with_excluded=True)]
+        if not state or state.get("isLoading"):
+            result["start"] = survey_start(migration)
+            common = {name.partition(" if exists ")[2] for name in common_objects(migration)}
+            # `discard` drops the objects of an earlier attempt, and the sequences that belong to its tables.
+            is_copy = cluster.fence == CLOSED
+            tables = {row[0] for row in cluster.relations(
+                f"relkind in ('r', 'p') and not exists (select from pg_trigger where (tgrelid, tgname) = (r.oid, '{NAME}'))"
+                if is_copy else "true", with_excluded=True)}
+            result["cluster"]["tables"] = sorted(tables - common if is_copy else tables | common)
         elif not state.get("isFinishing"):
             result["replication"] = survey_replication(migration)
             if state.get("proof") and state["proof"]["schema"] != migration.schema_digest():

@@ -2,17 +2,18 @@
 
 import secrets
 import time
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 
-import psycopg2.errors  # type: ignore[import-untyped]
 import psycopg2.extensions  # type: ignore[import-untyped]
-from migration_copy import apply_option, drop_role, drop_subscription, publish_tables, refresh_views, settle
-from migration_sides import CLOSED, MARKER, NAME, Failure, Migration, Side, quote, reason, wait_until
+from migration_copy import drop_subscription, publish_tables, refresh_views, settle
+from migration_fence import add_triggers, install, writes_stopped
+from migration_rows import Snapshot, broken_references
+from migration_schema import compare, stamp
+from migration_sides import CLOSED, MARKER, NAME, RECLAIMED, Failure, Migration, Side, quote, reason, wait_until
+from migration_unprivileged import confine_subscription, drop_role
 
-# In seconds: how long writers wait for each other to finish, for the last change to arrive, and for the new slot.
-DRAIN, ARRIVAL, SLOT = 2, 3, 2
+# In seconds: how long writers wait for the last change to arrive, and for the new slot.
+ARRIVAL, SLOT = 3, 2
 # A switch that takes more seconds is reverted, because a pooler waits only 8 s for the outcome (pooler_route.sh).
 LONGEST_SWITCH = 7
 
@@ -35,50 +36,31 @@ def catch_up(migration: Migration) -> None:
                   + (f": {cause}" if cause else ". See matriarch migrate status"))
 
 
-@contextmanager
-def writes_stopped(side: Side) -> Iterator[None]:
-    """Waits for the transactions that have written, and makes further writers wait. Readers are not affected."""
-    gate = side.another()
-    with gate.transaction():
-        try:
-            gate.run(f"set local lock_timeout = '{DRAIN}s'; lock table {NAME}.gate in exclusive mode")
-        except (psycopg2.errors.LockNotAvailable, psycopg2.errors.DeadlockDetected):
-            raise Failure(f"a transaction that writes to the {side.name} did not end within {DRAIN} s."
-                          " Try again when no long transaction is running") from None
-        yield
-
-
 def await_last_change(migration: Migration) -> None:
     if not send_marker(migration, ARRIVAL):
         raise Failure(f"the last change did not reach the {migration.follower.name} within {ARRIVAL} s")
 
 
-def fingerprints(side: Side, tables: dict[str, dict[str, str]], as_bytes: bool) -> dict[str, tuple[int, int]]:
-    """The number of rows in each table, and the sum of a 64-bit hash of each row's text."""
-    result = {}
-    for table, columns in tables.items():
-        text = f"row({', '.join(map(quote, sorted(columns)))})::text"
-        if as_bytes:
-            text = f"encode(convert_to({text}, 'UTF8'), 'hex')"
-        [result[table]] = side.rows(f'select count(*), sum(hashtextextended({text} collate "C", 0)) from only {table}')
-    return result
-
-
 def prove(migration: Migration) -> None:
-    """Compares all tables at one common moment, and records the result."""
+    """Compares all tables at one common moment, and then everything else, and records the result."""
     migration.save(proof=None)
     timeline, schema = migration.timeline, migration.schema_digest()
-    sides = [migration.writer.another(), migration.follower.another()]
+    snapshots = [Snapshot(migration.writer), Snapshot(migration.follower)]
+    sides = [snapshot.side for snapshot in snapshots]
     catch_up(migration)
     with writes_stopped(migration.writer):
         await_last_change(migration)
-        for side in sides:
-            side.run("begin isolation level repeatable read read only; select 1")
+        for snapshot in snapshots:
+            snapshot.take()
     written, followed = (side.tables() for side in sides)
-    comparable = {table: columns for table, columns in written.items() if followed.get(table) == columns}
+    # Each side computes generated columns itself, and another version may stem a word differently, for example.
+    replicated = dict(sides[0].relations("relkind = 'r'", """name, array(select attname::text from pg_attribute
+        where attrelid = r.oid and attnum > 0 and not attisdropped and attgenerated = '')"""))
+    comparable = {table: replicated[table] for table, columns in written.items() if followed.get(table) == columns}
+    streamed = {table for table in comparable if not all(snapshot.can_query(table) for snapshot in snapshots)}
     as_bytes = len({side.value("show server_encoding") for side in sides}) > 1
     with ThreadPoolExecutor(2) as pool:
-        old, new = pool.map(lambda side: fingerprints(side, comparable, as_bytes), sides)
+        old, new = pool.map(lambda snapshot: snapshot.fingerprints(comparable, streamed, as_bytes), snapshots)
     problems = {}
     for table in written:
         if table not in comparable:
@@ -90,7 +72,7 @@ def prove(migration: Migration) -> None:
     migration.save(proof=dict(
         id=secrets.token_hex(8), timeline=timeline, schema=schema, finishedAt=int(time.time()), tables=len(written),
         rows=sum(count for count, _ in old.values()), differing=list(problems),
-        problems=[f"the table {table} {problem}" for table, problem in problems.items()]))
+        problems=[f"the table {table} {problem}" for table, problem in problems.items()] or compare(migration)))
 
 
 def prepare_rollback(migration: Migration) -> None:
@@ -99,7 +81,7 @@ def prepare_rollback(migration: Migration) -> None:
     publish_tables(migration, cluster)
     drop_subscription(admin)
     password = secrets.token_hex(24)
-    drop_role(cluster)
+    drop_role(cluster, NAME)
     cluster.run("set local password_encryption = 'scram-sha-256';"
                 f" create role {NAME} login replication bypassrls in role pg_read_all_data password %s", password)
     cluster.run(f"grant connect on database {quote(migration.request['database'])} to {NAME}")
@@ -109,11 +91,17 @@ def prepare_rollback(migration: Migration) -> None:
         connect_timeout="5")
     try:
         admin.run(f"create subscription {NAME} connection %s publication {NAME} with"
-                  f" (enabled = false, create_slot = false, copy_data = false, slot_name = %s{apply_option(admin)})",
+                  " (enabled = false, create_slot = false, copy_data = false, slot_name = %s)",
                   address, cluster.slot)
     except psycopg2.Error as error:
         raise Failure(f"the source cannot subscribe to the cluster: {reason(error)}. Allow the source to connect to"
                       " HAProxy (firewall.clients), or pass --accept no-rollback") from None
+    confine_subscription(admin)
+
+
+def require_equal(problems: list[str]) -> None:
+    if problems:
+        raise Failure(f"the databases differ: {'; '.join(problems[:10])}. Correct that, or see migration.acceptDifferences")
 
 
 def prepare_switch(migration: Migration) -> None:
@@ -121,17 +109,25 @@ def prepare_switch(migration: Migration) -> None:
     writer, follower = migration.writer, migration.follower
     if writer.name == "cluster" and migration.unfollowed():
         publish_tables(migration, writer)
+        confine_subscription(migration.source_admin)
         migration.source_admin.run(f"alter subscription {NAME} refresh publication")
         publish_tables(migration, follower)
         if not wait_until(lambda: all(follower.subscribed().values()), 3600, 0.2):
             raise Failure("the source has not copied the cluster's new tables within an hour")
     catch_up(migration)
-    refresh_views(follower)
+    admin = migration.admin(follower)
+    refresh_views(admin if admin.is_superuser else follower)
+    if writer.name == "source":
+        # An earlier release may have started this migration.
+        if not writer.value(f"select to_regproc('{NAME}.take_over')"):
+            with writer.transaction():
+                install(writer)
+        require_equal(compare(migration) + broken_references(migration))
     catch_up(migration)
 
 
 def copy_sequences(writer: Side, follower: Side) -> None:
-    names = writer.names("relkind = 'S'")
+    names = sorted(set(writer.names("relkind = 'S'")) & set(follower.names("relkind = 'S'")))
     # A longer UNION would exceed the parser's stack.
     for chunk in (names[start:start + 500] for start in range(0, len(names), 500)):
         rows = writer.rows(" union all ".join(
@@ -149,6 +145,8 @@ def check_completeness(migration: Migration) -> None:
         problems.append("the initial copy is not complete")
     if writer.value("select count(*) from pg_largeobject_metadata"):
         problems.append(f"the {writer.name} has large objects, which are not replicated")
+    if writer.name == "source" and stamp(migration) != migration.state["equalAt"]:
+        problems.append("a definition, privilege or setting was changed during the cutover")
     if problems:
         raise Failure("; ".join(problems[:10]))
 
@@ -170,12 +168,14 @@ def switch(migration: Migration, to: str, keeps_follower: bool) -> None:
     if writer.name == to:
         return settle(migration)
     deadline = time.monotonic() + LONGEST_SWITCH
-    proof = migration.state.get("proof")
-    if to == "cluster" and (not proof or proof["problems"] or proof["timeline"] != migration.timeline
-                            or proof["schema"] != migration.schema_digest()):
-        raise Failure("there is no passing proof since the last leader change or schema change. Run matriarch migrate verify")
+    if to == "cluster":
+        # In this order, no DDL goes unnoticed: any change after the comparison shows in the stamp.
+        differences, proof = compare(migration), migration.state.get("proof")
+        if not proof or proof["problems"] or proof["timeline"] != migration.timeline or proof["schema"] != migration.schema_digest():
+            raise Failure("there is no passing proof since the last leader change or schema change. Run matriarch migrate verify")
+        require_equal(differences)
     try:
-        with writes_stopped(writer):
+        with writes_stopped(writer) as gate:
             await_last_change(migration)
             check_completeness(migration)
             copy_sequences(writer, follower)
@@ -184,7 +184,7 @@ def switch(migration: Migration, to: str, keeps_follower: bool) -> None:
             if time.monotonic() > deadline:
                 raise Failure(f"the switch took longer than {LONGEST_SWITCH} s. Try again when there is less load")
             # Writers that wait at the gate fail only if the switch takes place.
-            writer.set_fence(CLOSED)
+            gate.set_fence(CLOSED)
         commit(migration, to)
     except BaseException as error:
         settle(migration)
@@ -205,8 +205,13 @@ def rollback(migration: Migration) -> None:
 def abandon(migration: Migration) -> None:
     """Returns to the source without the writes that the cluster has accepted since the cutover."""
     cluster = migration.cluster
-    cluster.add_triggers()
-    with writes_stopped(cluster):
-        cluster.set_fence(CLOSED)
+    if migration.writer is not cluster:
+        return settle(migration)
+    add_triggers(cluster)
+    with writes_stopped(cluster) as gate:
+        # The source may have received some of the cluster's rows. If it has taken over, its sequences are in use.
+        if migration.source.fence != RECLAIMED:
+            copy_sequences(cluster, migration.source)
+        gate.set_fence(CLOSED)
     commit(migration, "source")
     settle(migration)

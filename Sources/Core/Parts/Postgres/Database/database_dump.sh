@@ -12,6 +12,8 @@ own_functions='random_password|terminate_backend|revoke_admin|(create|drop)_role
 own='(|ACL - |COMMENT - )SCHEMA (- )?(metric_helpers|user_management)|[A-Z ]+ metric_helpers'
 own="$own|(FUNCTION user_management|(ACL|COMMENT) user_management FUNCTION) ($own_functions)\(.*\)"
 own="$own|ACL public FUNCTION pg_stat_statements_reset\(.*\)"
+# Privileges on PostgreSQL's own objects would expose the whole cluster.
+own="$own|ACL pg_catalog|ACL - SCHEMA pg_catalog"
 # Its functions need them, so --clean cannot drop them.
 own_extensions='(|COMMENT - )EXTENSION (- )?(pg_stat_statements|pg_stat_kcache|set_user)'
 own_in_postgres='(|ACL - |COMMENT - )SCHEMA (- )?(zmon_utils|cron|matriarch)|[A-Z ]+ (zmon_utils|cron|matriarch)'
@@ -70,22 +72,24 @@ load() {
         ! grep -q ' TABLE DATA cron job ' "$folder/list" ||
             echo "matriarch: pg_cron jobs are not loaded. If the dump had any, schedule them again" >&2
     fi
+    # Matriarch has created these in a database for Supabase.
+    prepared=$(ask -d "$database" -c "SELECT string_agg('|' || entry, '') FROM (
+        SELECT format('EVENT TRIGGER - %s|(FUNCTION extensions|ACL extensions FUNCTION) %s[(][)]', evtname, proname)
+        FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid
+        WHERE pronamespace = to_regnamespace('extensions') AND evtname || proname ~ '^[a-z_]+\$'
+        UNION ALL SELECT 'PUBLICATION - ' || pubname FROM pg_publication WHERE pubname = 'supabase_realtime') entries (entry)")
+    own="$own$prepared"
     sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($own) /d" "$folder/list" > "$folder/chosen"
     known=$(ask -d "$database" -c 'SELECT json_agg(rolname) FROM pg_roles')
     owner=$(ask -d "$database" -c 'SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database()')
     changes=$(pg_restore -s -L "$folder/chosen" -f - < "$folder/start" 2> /dev/null |
         python3 -I -c "$roles" describe "$known" "$owner" "$@")
-    if [ -n "$changes" ]; then
-        # The script ends with its own COMMIT, so a script that is cut short changes nothing.
-        { cat "$folder/start" - | pg_restore --single-transaction -L "$folder/chosen" ${clean:+--clean --if-exists} -f - ||
-            touch "$folder/failed"; } | { python3 -I -c "$roles" rewrite "$known" "$owner" "$@" || touch "$folder/failed"; } |
-            PGOPTIONS=--search_path=pg_catalog psql -X -q -w -v ON_ERROR_STOP=1 -U postgres -d "$database" > /dev/null
-        [ ! -e "$folder/failed" ] || exit 1
-        printf '%s\n' "$changes" >&2
-        return
-    fi
-    cat "$folder/start" - | pg_restore -U postgres -w --single-transaction -L "$folder/chosen" \
-        ${clean:+--clean --if-exists} -d "$database"
+    # The script ends with its own COMMIT, so a script that is cut short changes nothing.
+    { cat "$folder/start" - | pg_restore --single-transaction -L "$folder/chosen" ${clean:+--clean --if-exists} -f - ||
+        touch "$folder/failed"; } | { python3 -I -c "$roles" rewrite "$known" "$owner" "$@" || touch "$folder/failed"; } |
+        PGOPTIONS=--search_path=pg_catalog psql -X -q -w -v ON_ERROR_STOP=1 -U postgres -d "$database" > /dev/null || exit 1
+    [ ! -e "$folder/failed" ] || exit 1
+    [ -z "$changes" ] || printf '%s\n' "$changes" >&2
 }
 
 version=$(ask -d postgres -c 'SHOW server_version_num')

@@ -1,0 +1,109 @@
+"""The write fence and the other objects in the schema matriarch_migration, and how writes are stopped for a moment."""
+
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+
+import psycopg2.errors  # type: ignore[import-untyped]
+from migration_sides import CLOSED, MARKER, NAME, RECLAIMED, Failure, Side
+
+# The advisory lock at which transactions wait that have neither written nor locked a row.
+ENTRANCE = "1296127058, 74"
+# In seconds: how long writers wait for each other to finish, and after what silence the server opens the gate itself.
+DRAIN, SILENCE = 2, 8
+
+# A statement that writes holds a weak lock on `gate` until its transaction ends, so an exclusive lock on that one
+# table waits for all writers. The state is a sequence, because every snapshot sees a sequence's latest value.
+TABLES = f"""
+create schema {NAME};
+create table {NAME}.gate ();
+create sequence {NAME}.fence;
+create table {MARKER} (id int primary key, value text);
+insert into {MARKER} values (1, '');
+drop publication if exists {NAME};
+create publication {NAME};
+"""
+FENCE = f"""
+create or replace function {NAME}.check_fence() returns trigger language plpgsql security definer
+set search_path = pg_catalog, pg_temp as $$ begin
+    if current_setting('session_replication_role') = 'replica' then
+        perform from pg_stat_subscription where pid = pg_backend_pid() and subname = '{NAME}';
+        if found then return null; end if;
+    end if;
+    if pg_current_xact_id_if_assigned() is null then perform pg_advisory_xact_lock_shared({ENTRANCE}); end if;
+    lock table {NAME}.gate in row share mode;
+    if (select last_value from {NAME}.fence) = {CLOSED} then
+        raise read_only_sql_transaction using message = 'writes to this database are disabled by matriarch migrate',
+            hint = 'Connect to the other database of the migration. To use this copy on its own, see "Finish" in docs/migrate.md.';
+    end if;
+    return null;
+end $$;
+"""
+# The operator calls this in the source if the cluster is lost. Replicated rows have not advanced the sequences.
+TAKE_OVER = f"""
+create or replace function {NAME}.take_over() returns void language plpgsql
+set search_path = pg_catalog, pg_temp set row_security = off as $$ declare s record; begin
+    perform from pg_subscription join pg_database d on d.oid = subdbid
+        where subname = '{NAME}' and subenabled and datname = current_database();
+    if found then raise 'first run ALTER SUBSCRIPTION {NAME} DISABLE'; end if;
+    for s in select distinct seqrelid::regclass as sequence, attrelid::regclass as relation, attname, seqincrement > 0 as rises, seqmin, seqmax
+        from (select objid, refobjid, refobjsubid from pg_depend where classid = 'pg_class'::regclass and refclassid = classid
+            union select refobjid, adrelid, adnum from pg_depend join pg_attrdef d on (classid, objid) = (d.tableoid, d.oid)
+        ) uses (seqrelid, attrelid, attnum) join pg_sequence using (seqrelid) join pg_attribute using (attrelid, attnum)
+        join pg_type t on t.oid = atttypid join pg_trigger on (tgrelid, tgname) = (attrelid, '{NAME}') where typcategory = 'N'
+    loop
+        execute format('select setval($1, %s(%I)::bigint) from %s where %2$I between $2 and $3 having %1$s(%2$I) %4$s (select last_value from %5$s)',
+            case when s.rises then 'max' else 'min' end, s.attname, s.relation, case when s.rises then '>=' else '<=' end, s.sequence)
+            using s.sequence, s.seqmin, s.seqmax;
+    end loop;
+    perform setval('{NAME}.fence', {RECLAIMED});
+end $$;
+"""
+
+
+def install(side: Side) -> None:
+    """Creates the objects, or updates those of an earlier release. The caller provides the transaction."""
+    side.run((TABLES if side.fence is None else "") + FENCE + (TAKE_OVER if side.name == "source" else ""))
+    if side.name == "cluster":
+        side.run(f"create table if not exists {NAME}.state (value jsonb not null)")
+    # Default privileges must not let other roles open the fence. Backups that those roles take must keep working.
+    others = ", ".join(["public", *side.column(
+        f"""select distinct grantee::regrole::text from pg_namespace n join pg_class on relnamespace = n.oid, aclexplode(relacl || nspacl)
+        where nspname = '{NAME}' and grantee not in (0, relowner) and pg_get_userbyid(grantee) !~ '^{NAME}'""")])
+    for objects in ("all tables in schema", "all sequences in schema", "schema"):
+        side.run(f"revoke all on {objects} {NAME} from {others}")
+    side.run(f"grant usage on schema {NAME} to public; grant select on {NAME}.gate, {NAME}.fence, {MARKER} to public")
+
+
+def add_triggers(side: Side) -> None:
+    """In the source, the triggers also fire for bulk loaders that set session_replication_role."""
+    for table in side.unfenced():
+        side.change_table(
+            f"create or replace trigger {NAME} before insert or update or delete or truncate on {table}"
+            f" for each statement execute function {NAME}.check_fence()"
+            + (f"; alter table only {table} enable always trigger {NAME}" if side.name == "source" else ""))
+
+
+@contextmanager
+def writes_stopped(side: Side) -> Iterator[Side]:
+    """Waits for the transactions that have written, and makes further writers wait. Readers are not affected.
+
+    Yields the session that holds the gate. A statement that succeeds there proves that the gate was never released.
+    """
+    def acquire(statement: str, seconds: float) -> bool:
+        try:
+            gate.run(f"savepoint attempt; set local lock_timeout = '{seconds}s'; {statement}")
+        except (psycopg2.errors.LockNotAvailable, psycopg2.errors.DeadlockDetected):
+            gate.run("rollback to attempt")
+            return False
+        return True
+
+    gate = side.another()
+    gate.run(f"set idle_in_transaction_session_timeout = '{SILENCE}s'")
+    with closing(gate.connection), gate.transaction():
+        # A transaction that has locked a row passes the entrance, because a writer may be waiting for that row.
+        # For the same reason, the first attempts at the gate give way quickly.
+        if not (acquire(f"select pg_advisory_xact_lock({ENTRANCE})", DRAIN) and any(
+                acquire(f"lock table {NAME}.gate in exclusive mode", seconds) for seconds in [0.1] * 6 + [DRAIN - 0.6])):
+            raise Failure(f"a transaction that writes to the {side.name} did not end within {DRAIN} s."
+                          " Try again when no long transaction is running")
+        yield gate
