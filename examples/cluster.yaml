@@ -321,6 +321,7 @@ firewall:
 #   excludeSchemas: [archive]             # optional; schemas that are not migrated
 #   excludeTableData: [public.cache]      # optional; tables that are created without their rows
 #   excludeExtensions: [aws_s3]           # optional; extensions that are not created
+#   acceptDifferences: [ROLE app]         # optional; differences that do not stop the cutover
 
 # Optional. The Supabase services. Matriarch configures their ports, start order and database connections,
 # and passes them the secrets named above. `matriarch render` shows the result. Variables in `environment`

@@ -8,9 +8,9 @@ extension Hazard {
             case .archiveGap, .endBackups, .loseBackups: .backupsLost
             case .collation, .detachData: .dataUnreachable
             case .majorUpgrade, .noRollback, .objectLock: .irreversible
-            case .closePorts, .loginOptions, .passwords, .authority: .accessLost
+            case .closePorts, .loginOptions, .passwords, .authority, .sourceLogins: .accessLost
             case .openPorts, .privilegedRole: .accessGained
-            case .endSessions: .serviceInterruption
+            case .endSessions, .sourceSubscribers: .serviceInterruption
             case .singleCopy, .backupKey, .unfinished: .reducedProtection
             case .replicaIdentity: .lowerLimits
             }
@@ -108,6 +108,16 @@ extension Hazard {
             (
                 "The source of a migration has tables without a primary key, which get REPLICA IDENTITY FULL.",
                 "Add primary keys where you can; see docs/migrate.md."
+            )
+        case .sourceLogins:
+            (
+                "The cluster's pooler can log in to the source only if both store the same SCRAM secret. The passwords do not change.",
+                "Omit this consent if the source has its own pooler with such secrets, or clients without SCRAM."
+            )
+        case .sourceSubscribers:
+            (
+                "A publication FOR ALL TABLES in the source also sends the migration's own tables.",
+                "First run the statements that the plan shows on each subscriber."
             )
         case .noRollback:
             (

@@ -28,6 +28,10 @@ package enum Hazard: String, Hashable, Sendable, CaseIterable, Comparable {
     case majorUpgrade = "major-upgrade"
     /// Tables of a migration's source that have no key get `REPLICA IDENTITY FULL`.
     case replicaIdentity = "replica-identity"
+    /// Roles of a migration's source get the cluster's SCRAM secrets.
+    case sourceLogins = "source-logins"
+    /// Subscribers of a migration's source receive a table that they may not have.
+    case sourceSubscribers = "source-subscribers"
     /// The source of a migration does not follow the cluster after the cutover.
     case noRollback = "no-rollback"
     /// A role gains access to other roles' data, or a way to become a superuser.
@@ -64,6 +68,8 @@ extension Hazard {
         case .authority: "connections that rely on the previous CA fail"
         case .majorUpgrade: "a later rollback to the old version loses all writes since the upgrade"
         case .replicaIdentity: "updates of tables without a key get slower and write more WAL"
+        case .sourceLogins: "a pooler that stores the source's SCRAM secrets can no longer log in"
+        case .sourceSubscribers: "the source's logical replicas stop unless they have the new table"
         case .noRollback: "a rollback to the source loses all writes since the cutover"
         case .privilegedRole: "a role gains privileges beyond those on its own databases"
         case .openPorts: "hosts or clients that are refused today can connect"

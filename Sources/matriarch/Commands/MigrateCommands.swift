@@ -63,7 +63,7 @@ struct MigrateCommand: ParsableCommand {
                 interrupt the command. Run it again to resume waiting, to add tables that were \
                 created on both sides, or to copy tables again that failed the proof.
 
-                \(Help.hazards([.replicaIdentity, .dataLoss, .unfinished]))
+                \(Help.hazards([.replicaIdentity, .sourceLogins, .sourceSubscribers, .dataLoss, .unfinished]))
 
                 Examples:
 

@@ -45,9 +45,10 @@ struct MigrationPlanTests {
         survey.source?.hasMigration = false
         survey.source?.keyless = ["public.log"]
         survey.logins?.pending = ["app"]
-        let plan = try plan(.following)
+        #expect(try !verbs(plan(.following)).contains(.shareLogins))
+        let plan = try plan(.following, accepting: [.sourceLogins])
         #expect(verbs(plan) == [.load, .identify, .shareLogins, .publish, .subscribe])
-        #expect(plan.hazards == [.replicaIdentity])
+        #expect(plan.hazards == [.replicaIdentity, .sourceLogins])
     }
 
     @Test("all obstacles are named at once, and nothing is planned")

@@ -18,6 +18,7 @@ package struct Migration: DeclaredPart {
     var excludeSchemas: [String] = []
     var excludeTableData: [String] = []
     var excludeExtensions: [String] = []
+    var acceptDifferences: [String] = []
 
     init(source: SecretName) { self.source = source }
 
@@ -52,6 +53,10 @@ package struct Migration: DeclaredPart {
         Key(
             "excludeExtensions", .list(of: .text(.line), atLeast: 0),
             "Extensions that are not created in the cluster."),
+        Key(
+            "acceptDifferences", .list(of: .text(.line), atLeast: 0),
+            "Differences that do not stop the cutover, as messages name them, such as INDEX public.film_title."
+        ),
     ]
 
     package init(_ view: View) {
@@ -62,6 +67,7 @@ package struct Migration: DeclaredPart {
         excludeSchemas = view["excludeSchemas"].texts
         excludeTableData = view["excludeTableData"].texts
         excludeExtensions = view["excludeExtensions"].texts
+        acceptDifferences = view["acceptDifferences"].texts
     }
 
     func database(in desired: Desired) -> String { declaredDatabase ?? desired.postgres.database }

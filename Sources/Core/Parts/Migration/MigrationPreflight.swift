@@ -57,8 +57,8 @@ struct MigrationPreflight {
                 .migrationLeftovers, seen: "it has the schema matriarch_migration",
                 expected: "a database that takes part in no other migration",
                 remedy:
-                    "Finish the other migration. If it is finished, run DROP SCHEMA matriarch_migration"
-                    + " CASCADE in the source, which also allows writes there again.")
+                    "Run matriarch migrate finish for the other migration. If that one has cut over, this source is out of date."
+            )
         }
     }
 
@@ -87,6 +87,10 @@ struct MigrationPreflight {
             .migrationData, source.subscriptions, "it receives changes from the subscriptions",
             expected: "no enabled subscription, because a cutover cannot stop its writes",
             remedy: "Disable the subscriptions, and create them in the cluster after the cutover.")
+        block(
+            .migrationData, source.generatedIdentities, "a generated column identifies the rows of",
+            expected: "a replica identity without generated columns, which are not replicated",
+            remedy: "Add a primary key of ordinary columns, and set REPLICA IDENTITY DEFAULT.")
         if source.largeObjects > 0 {
             block(
                 .migrationData, seen: "it has \(plural(source.largeObjects, "large object"))",
@@ -125,13 +129,16 @@ struct MigrationPreflight {
             expected: "no tables in the schemas that are migrated",
             remedy:
                 "Choose an empty database with migration.database, or list their schema in migration.excludeSchemas."
-                + " Drop them only if they are the copy of an abandoned migration: after a cutover, they are the live data."
         )
-        if survey.cluster.hasLeftovers {
+        block(
+            .migrationData, survey.start?.pathDependent ?? [],
+            "replication would run these functions without a search_path:",
+            expected: "functions that name each object with its schema",
+            remedy: "Run ALTER FUNCTION … SET search_path = public in the source.")
+        for side in survey.start?.smallLockTables ?? [] {
             block(
-                .migrationLeftovers, of: "cluster", seen: "it has the schema matriarch_migration",
-                expected: "no objects of an earlier migration",
-                remedy: "Run DROP SCHEMA matriarch_migration CASCADE with matriarch psql.")
+                .migrationSource, of: side, seen: "its lock table is too small for pg_dump",
+                expected: "one lock for each table", remedy: "Raise max_locks_per_transaction.")
         }
         let needed = Double(source.bytes) * 1.5
         for shortage in draft.situation.diskShortages(
@@ -154,10 +161,32 @@ struct MigrationPreflight {
             ("the privileges of", block?.roles.filter { $0.value == Catalog.drop }.keys.sorted()),
             ("the event triggers", source.eventTriggers),
             ("the passwords of the foreign tables", source.foreignTables),
-            ("the database's settings", source.settings.map { String($0.prefix { $0 != "=" }) }),
+            ("the settings", survey.start?.omittedSettings),
+            ("on excluded tables, the", survey.start?.attachments),
         ]
         for case (let what, let names?) in omissions where !names.isEmpty {
             advise("not migrated: \(what) \(names.shortList)")
+        }
+        let mappings = [
+            ("not compared", block?.acceptDifferences),
+            ("copied for this database", survey.start?.copiedSettings),
+            (
+                "the database and the schema public get another owner",
+                survey.start?.newOwner.map { [$0] }
+            ),
+            (
+                "granted to PUBLIC, and therefore open to the API's role anon",
+                survey.start?.newlyPublic
+            ),
+            (
+                "load the excluded rows that these refer to before the cutover",
+                survey.start?.outsideReferences
+            ),
+            ("generated columns are computed again", survey.start?.generatedColumns),
+            ("a rollback does not refresh the views of other owners", survey.start?.unownedViews),
+        ]
+        for case (let what, let names?) in mappings where !names.isEmpty {
+            advise("\(what): \(names.shortList)")
         }
         if !source.materializedViews.isEmpty {
             advise(

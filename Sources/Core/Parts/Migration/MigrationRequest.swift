@@ -39,6 +39,7 @@ package struct MigrationRequest: Hashable, Sendable {
                 migration.roles.mapValues { $0 == Catalog.drop ? .null : .string($0) }),
             "excludeSchemas": .strings(migration.excludeSchemas),
             "excludeTableData": .strings(migration.excludeTableData),
+            "acceptDifferences": .strings(migration.acceptDifferences),
             "excludeExtensions": .strings(migration.excludeExtensions),
         ]
         settings["cluster"] = proxy.map {
@@ -52,7 +53,15 @@ package struct MigrationRequest: Hashable, Sendable {
     /// In the order in which they import each other.
     private static let modules = [
         ("dump_roles", PackageResources.dump_roles_py),
+        ("database_comparison", PackageResources.database_comparison_py),
+        ("migration_address", PackageResources.migration_address_py),
         ("migration_sides", PackageResources.migration_sides_py),
+        ("migration_fence", PackageResources.migration_fence_py),
+        ("migration_unprivileged", PackageResources.migration_unprivileged_py),
+        ("migration_schema", PackageResources.migration_schema_py),
+        ("migration_load", PackageResources.migration_load_py),
+        ("migration_rows", PackageResources.migration_rows_py),
+        ("migration_obstacles", PackageResources.migration_obstacles_py),
         ("migration_survey", PackageResources.migration_survey_py),
         ("migration_copy", PackageResources.migration_copy_py),
         ("migration_switch", PackageResources.migration_switch_py),

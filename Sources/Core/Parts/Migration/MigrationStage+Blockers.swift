@@ -6,9 +6,10 @@ extension MigrationStage {
             return (state, replication)
         }
         block(
-            survey.state == nil ? "none is in progress" : "its removal was interrupted",
+            survey.state?.isFinishing != true
+                ? "none is in progress" : "its removal was interrupted",
             expected: "a migration in progress",
-            remedy: survey.state == nil
+            remedy: survey.state?.isFinishing != true
                 ? "To begin one, run matriarch migrate start. A finished migration cannot be rolled back."
                 : "Run matriarch migrate finish.")
         return nil
@@ -34,6 +35,17 @@ extension MigrationStage {
                 code: .migrationSchemaChanged, "migration", seen: change,
                 expected: "the same tables and columns on both sides",
                 remedy: "Make the same change on the other side, because replication skips DDL.")
+        }
+    }
+
+    func refuseDifferences(_ differences: [String]) {
+        for difference in differences.prefix(20) {
+            draft.block(
+                code: .migrationSchemaChanged, "migration", seen: difference,
+                expected: "the same definitions, privileges, roles and settings on both sides",
+                remedy:
+                    "Make the same change in the cluster, or list the name in migration.acceptDifferences."
+            )
         }
     }
 

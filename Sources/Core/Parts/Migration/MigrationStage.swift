@@ -44,8 +44,10 @@ struct MigrationStage {
         guard let source = survey.source else { return }
         let preflight = MigrationPreflight(draft: draft, survey: survey, source: source)
         refuseUnapplied()
-        if survey.state == nil {
+        let isLoaded = survey.state != nil && survey.state?.isLoading != true
+        if !isLoaded {
             preflight.checkStart()
+            refuseDifferences(survey.start?.roleDifferences ?? [])
         } else if let (state, replication) = running() {
             guard state.writer == .source else {
                 return block(
@@ -58,7 +60,13 @@ struct MigrationStage {
         }
         guard draft.blockers.isEmpty else { return }
         record()
-        if survey.state == nil {
+        if !isLoaded {
+            if survey.cluster.hasLeftovers {
+                add(
+                    .discard,
+                    because: "the copy is out of date; rows that only this copy has are lost",
+                    .dataLoss)
+            }
             add(
                 .load,
                 because:
@@ -84,11 +92,18 @@ struct MigrationStage {
                 hazards: [.replicaIdentity])
         }
         if let pending = survey.logins?.pending, !pending.isEmpty {
-            add(
-                .shareLogins,
-                because:
-                    "the pooler can then log in at the source as \(pending.shortList); no password changes"
-            )
+            if situation.accepted.contains(.sourceLogins) {
+                add(
+                    .shareLogins,
+                    because:
+                        "the pooler can then log in at the source as \(pending.shortList); no password changes",
+                    hazards: [.sourceLogins])
+            } else {
+                draft.advise(
+                    code: .migrationLimits,
+                    "the pooler can serve \(pending.shortList) before the cutover only after migrate start --accept source-logins"
+                )
+            }
         }
         let differing = survey.state?.proof?.differing ?? []
         if !differing.isEmpty {
@@ -96,7 +111,16 @@ struct MigrationStage {
         }
         let unfollowed = survey.replication?.unfollowed ?? []
         guard isNew || !differing.isEmpty || !unfollowed.isEmpty else { return settle() }
-        add(.publish, because: "the triggers let the proof and the cutover stop writes")
+        let hasSubscribers = !source.hasMigration && !source.publicationsOfAllTables.isEmpty
+        if hasSubscribers {
+            draft.advise(
+                code: .migrationLimits,
+                "first run this on each subscriber of \(source.publicationsOfAllTables.shortList): CREATE SCHEMA matriarch_migration"
+                    + " CREATE TABLE gate () CREATE TABLE marker (id int PRIMARY KEY, value text)")
+        }
+        add(
+            .publish, because: "the triggers let the proof and the cutover stop writes",
+            hazards: hasSubscribers ? [.sourceSubscribers] : [])
         add(
             .subscribe,
             because: isNew && situation.desired.pooler != nil
@@ -151,12 +175,17 @@ struct MigrationStage {
                     : "these tables are not replicated: \(replication.unfollowed.shortList)",
                 expected: "a complete copy", remedy: "Run matriarch migrate start again.")
         }
+        refuseDifferences(replication.differences)
         refuseUnproven(state)
         guard draft.blockers.isEmpty else { return }
         settle()
         let obstacle = obstacleToRollback(source)
         if obstacle == nil {
-            add(.prepareRollback, because: "the source follows the cluster after the cutover")
+            add(
+                .prepareRollback,
+                because:
+                    "the source follows the cluster after the cutover, with a temporary role if a superuser would apply the changes"
+            )
         }
         add(.prepareSwitch, because: "clients then wait only for the last few changes")
         add(

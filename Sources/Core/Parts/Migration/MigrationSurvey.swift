@@ -44,12 +44,29 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         var eventTriggers: [String]
         var extensionTables: [String]
         var subscriptions: [String]
-        /// The settings that were made with `ALTER DATABASE … SET`.
-        var settings: [String]
+        /// Tables whose replica identity has a generated column.
+        var generatedIdentities: [String]
+        var publicationsOfAllTables: [String]
         var missingExtensions: [String]
         var movedExtensions: [String]
         var unknownRoles: [String]
         var unknownExclusions: [String]
+    }
+
+    /// What matters only before the schema is loaded. migration_obstacles.py describes the lists.
+    struct Start: Equatable, Sendable, Codable {
+        var roleDifferences: [String]
+        var copiedSettings: [String]
+        var omittedSettings: [String]
+        var attachments: [String]
+        var newlyPublic: [String]
+        var pathDependent: [String]
+        var outsideReferences: [String]
+        var generatedColumns: [String]
+        var unownedViews: [String]
+        var smallLockTables: [String]
+        /// The owner of the cluster's database, if the source's has another one.
+        var newOwner: String?
     }
 
     /// The declared roles, by whether the pooler can log them in at the source.
@@ -62,6 +79,7 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
     /// What the cluster's database has recorded.
     struct State: Equatable, Sendable, Codable {
         var writer: Side
+        var isLoading: Bool?
         var isFollowing: Bool?
         var isAnalyzed: Bool?
         var isFinishing: Bool?
@@ -91,7 +109,12 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         /// Whether the writer refuses writes, because a switch was interrupted.
         var isFenced: Bool
         var slot: Slot?
+        /// Whether the operator has opened the source while the cluster was unavailable.
+        var isReclaimed: Bool
+        /// Differences in tables and columns, which stop replication.
         var schemaChanges: [String]
+        /// All other differences apart from rows. They stop a cutover, but not a rollback.
+        var differences: [String]
         var unfollowed: [String]
         /// How many tables are still being copied.
         var copying: Int
@@ -102,6 +125,7 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
     /// `nil` if there is a `sourceError`, or the source was not asked.
     var source: Source?
     var sourceError: String?
+    var start: Start?
     var logins: Logins?
     /// `nil` before the schema is loaded, and after `finish`.
     var state: State?

@@ -3,7 +3,7 @@ struct MigrationStep: Action.Task {
     /// The raw values are the actions of migration_main.py.
     enum Verb: String {
         case load, identify, publish, subscribe, recopy, analyze, settle, prove, cutover, rollback
-        case abandon, finish
+        case abandon, discard, finish
         case shareLogins = "share_logins"
         case prepareRollback = "prepare_rollback"
         case prepareSwitch = "prepare_switch"
@@ -19,6 +19,7 @@ struct MigrationStep: Action.Task {
     private var words: Words {
         switch verb {
         case .load: Words(.add, "cluster", "load the source's schema")
+        case .discard: Words(.remove, "cluster", "drop the copy of an earlier attempt")
         case .identify: Words(.change, "source", "set REPLICA IDENTITY FULL")
         case .shareLogins: Words(.change, "source", "store the cluster's SCRAM secrets")
         case .publish: Words(.add, "source", "add a publication and a trigger for each table")
@@ -26,7 +27,7 @@ struct MigrationStep: Action.Task {
         case .recopy: Words(.remove, "cluster", "empty the tables that failed the proof")
         case .analyze: Words(.change, "cluster", "refresh materialized views and statistics")
         case .settle: Words(.change, "migration", "resume replication and routing")
-        case .prove: Words(.change, "migration", "compare every row")
+        case .prove: Words(.change, "migration", "compare both databases")
         case .prepareRollback: Words(.add, "source", "add a subscription to the cluster")
         case .prepareSwitch: Words(.change, "migration", "catch up, and refresh materialized views")
         case .cutover: Words(.change, "migration", "move writes from the source to the cluster")

@@ -7,7 +7,9 @@ extension MigrationSurvey {
                 + (state?.writer == .cluster ? " since the cutover" : "")
         }
         if !proof.problems.isEmpty {
-            return "the last proof found differences in \(plural(proof.differing.count, "table"))"
+            return proof.differing.isEmpty
+                ? "the rows were equal, but the databases differ otherwise"
+                : "the last proof found differences in \(plural(proof.differing.count, "table"))"
         }
         return isProven
             ? "\(plural(Int(clamping: proof.rows), "row")) in \(plural(proof.tables, "table")) were equal on both sides"
@@ -27,7 +29,12 @@ extension MigrationSurvey {
     package var problems: [String] {
         if let sourceError { return ["the source cannot be read: \(sourceError)"] }
         guard let state, let replication else { return [] }
-        var problems = replication.schemaChanges + (state.proof?.problems ?? [])
+        var problems =
+            (replication.schemaChanges + replication.differences + (state.proof?.problems ?? []))
+            .withoutDuplicates
+        if replication.isReclaimed {
+            problems.append("both sides accept writes, because the source has taken over")
+        }
         if replication.isFenced {
             problems.append("neither side accepts writes, because a switch was interrupted")
         }
@@ -82,8 +89,11 @@ extension MigrationSurvey {
 
     private var nextCommand: String {
         guard let state, sourceError == nil else { return "matriarch migrate check" }
-        guard let replication else { return "matriarch migrate finish" }
-        if !replication.schemaChanges.isEmpty {
+        guard let replication else {
+            return "matriarch migrate \(state.isFinishing == true ? "finish" : "start")"
+        }
+        if replication.isReclaimed { return "matriarch migrate rollback --accept data-loss" }
+        if !(replication.schemaChanges + replication.differences).isEmpty {
             return "make the same schema change on the other side"
                 + (state.writer == .source ? ", then run matriarch migrate start" : "")
         }
@@ -93,7 +103,7 @@ extension MigrationSurvey {
                 : "matriarch migrate cutover"
         }
         if state.isFollowing == true, replication.slot == nil { return "matriarch migrate finish" }
-        if state.proof?.problems.isEmpty == false {
+        if state.proof?.differing.isEmpty == false {
             return "matriarch migrate start --accept data-loss, which copies those tables again"
         }
         if state.isAnalyzed != true || !replication.isSettled || !replication.unfollowed.isEmpty {
