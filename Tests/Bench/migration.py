@@ -2,19 +2,23 @@
 """`migrate start` against `pg_dump | psql`, from the same source into the same cluster.
 
 Both end with a loaded schema, all rows, their indexes and statistics. The dump runs in the leader's container too.
+Then a client of the pooler writes during the proof, the cutover and the rollback.
 """
 
 import argparse
 import os
+import pathlib
+import signal
 import subprocess
 import sys
+import tempfile
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.realpath(__file__)), "lib"))
 import lab  # noqa: E402
-from measure import run_main, verdict  # noqa: E402
+from measure import BenchError, run_main, verdict  # noqa: E402
 
-BAR = 1.2
+BAR, WAIT_BAR = 1.2, 2
 SOURCE = os.path.join(lab.STATE, "source.url")
 
 
@@ -23,12 +27,36 @@ def script(name, *arguments):
 
 
 def manifest():
-    with open(lab.manifest_with()) as file:
-        text = file.read().replace("\nsecrets:\n", f"\nsecrets:\n  source: {{ file: {SOURCE} }}\n")
+    secrets = f"""
+secrets:
+  source: {{ file: {SOURCE} }}
+  admin: {{ file: {lab.STATE}/source-admin.url }}
+  app: {{ env: APP_PASSWORD }}
+"""
+    roles = "\npostgres:\n  databases: { crm: { owner: app } }\n  roles: { app: { password: { secret: app } } }\n"
+    with open(lab.manifest_with(pooler=True)) as file:
+        text = file.read().replace("\nsecrets:\n", secrets).replace("\npostgres:\n", roles)
     path = os.path.join(lab.WORK, "lab-migration.yaml")
     with open(path, "w") as file:
-        file.write(text + "\nmigration: { source: { secret: source } }\n")
+        file.write(text + "\nmigration: { source: { secret: source }, sourceAdmin: { secret: admin } }\n")
     return path
+
+
+def longest_wait(command):
+    """The longest transaction of a client of the pooler, in seconds. No transaction may fail."""
+    with tempfile.TemporaryDirectory() as directory:
+        client = subprocess.Popen(
+            ["pgbench", "-nN", "-T900", "-R50", "-l", "-h", lab.NODES["node-1"], "-p", str(lab.POOLER_PORT), "-U", "app", "crm"],
+            cwd=directory, env={**os.environ, "PGPASSWORD": lab.secrets()["APP_PASSWORD"]}, stdout=subprocess.DEVNULL)
+        try:
+            lab.matriarch("migrate", command, manifest(), "--yes")
+        finally:
+            client.send_signal(signal.SIGALRM)
+        if client.wait(60):
+            raise BenchError(f"a transaction failed during migrate {command}")
+        # With a rate, the last column is the time that a transaction spent in the client's queue.
+        rows = [line.split() for log in pathlib.Path(directory).iterdir() for line in log.read_text().splitlines()]
+        return max(int(row[2]) - int(row[6]) for row in rows) / 1e6
 
 
 def timed(work):
@@ -57,17 +85,21 @@ def main():
     try:
         script("source-server", "start", str(chosen.scale))
         lab.converge(manifest())
-        lab.sql("create role app", "create database plain")
+        lab.sql("create database plain")
         plain = timed(dump_and_load)
         lab.sql("drop database plain")
-        ours = timed(lambda: lab.matriarch("migrate", "start", manifest(), "--yes", "--accept", "replica-identity"))
+        ours = timed(lambda: lab.matriarch("migrate", "start", manifest(), "--yes", "--accept", "replica-identity",
+                                           "--accept", "source-logins"))
+        waits = {command: longest_wait(command) for command in ("verify", "cutover", "rollback")}
     finally:
         script("source-server", "stop")
         script("lab", "reset", "three")
     print(f"{chosen.scale * 100_000:,} rows: migrate start {ours:.1f} s, pg_dump | psql {plain:.1f} s"
           f" ({ours / plain:.2f} times)")
     print(f"bar: at most {BAR} times {verdict(ours / plain <= BAR)}")
-    return 1 if chosen.enforce and ours / plain > BAR else 0
+    print("the client's longest wait: " + ", ".join(f"{command} {seconds:.2f} s" for command, seconds in waits.items()))
+    print(f"bar: at most {WAIT_BAR} s {verdict(max(waits.values()) <= WAIT_BAR)}")
+    return 1 if chosen.enforce and (ours / plain > BAR or max(waits.values()) > WAIT_BAR) else 0
 
 
 if __name__ == "__main__":

@@ -80,6 +80,7 @@ extension LabTests {
             try page.type("matriarch apply cluster.yaml")
             #expect(try type("matriarch migrate check cluster.yaml").contains("replica-identity"))
             _ = try type("matriarch migrate start cluster.yaml --accept replica-identity")
+            _ = try type("matriarch migrate start cluster.yaml --accept source-logins")
             try Matriarch.expectNoChanges(manifest)
             try waitForPoolers()
             #expect(try writableSides() == ["source"])
@@ -96,6 +97,8 @@ extension LabTests {
                     try load.finish(step)
                 }
                 #expect(try writableSides() == [writer])
+                let status = try DefaultCluster.command("status").output
+                #expect(status.contains("writes go to the \(writer), lag"), "\(status)")
             }
 
             let load = try Pgbench()
@@ -121,6 +124,8 @@ extension LabTests {
             #expect(try writableSides() == ["cluster"])
             #expect(try DefaultCluster.sql("table orders", as: "reports").status == 0)
             #expect(try onSource("select count(*) from pg_replication_slots").output == "0\n")
+            let query = "select has_table_privilege('anon', 'orders', 'select')"
+            #expect(try DefaultCluster.sql(query).output == "f\n")
             #expect(page.untyped == [])
         }
 
@@ -130,7 +135,9 @@ extension LabTests {
             let manifest = try prepare(scale: 10)
             defer { try? sourceServer("stop") }
             try DefaultCluster.apply(manifest)
-            try killing("start", ["--accept", "replica-identity"], after: "copied ", delay: 0)
+            try killing(
+                "start", ["--accept", "replica-identity", "--accept", "source-logins"],
+                after: "copied ", delay: 0)
             let victim = try Lab.node(of: try Lab.leader())
             try Lab.lab("fault", "kill", victim)
             let others = Lab.threeMembers.filter { $0.host != Lab.addresses[victim] }
@@ -172,7 +179,9 @@ extension LabTests {
                 "\npooler:\n", "\npooler:\n  settings: { pool_mode: session }\n")
             defer { try? sourceServer("stop") }
             try DefaultCluster.apply(manifest)
-            try DefaultCluster.command("migrate start", "--yes", "--accept", "replica-identity")
+            try DefaultCluster.command(
+                "migrate start", "--yes", "--accept", "replica-identity", "--accept",
+                "source-logins")
             try waitForPoolers()
             for command in ["cutover", "rollback"] {
                 try DefaultCluster.command("migrate verify")
@@ -217,7 +226,9 @@ extension LabTests {
                 try declareMigration().replacing(
                     "clients: [172.30.0.1]", "clients: [172.30.0.1, 172.30.0.20]"),
                 "--accept", "open-ports")
-            try DefaultCluster.command("migrate start", "--yes", "--accept", "replica-identity")
+            try DefaultCluster.command(
+                "migrate start", "--yes", "--accept", "replica-identity", "--accept",
+                "source-logins")
             try waitForPoolers()
             for (command, version) in [("cutover", "17"), ("rollback", "15"), ("cutover", "17")] {
                 try DefaultCluster.command("migrate verify")

@@ -246,6 +246,21 @@ groups:
         for: 10m
         labels: { severity: critical }
         annotations: *SlotKeepsLog
+      - alert: MigrationStalled
+        expr: matriarch_concern{kind="migration"} > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations: &MigrationStalled
+          summary: 'The migration into cluster {{ $labels.cluster }} has stopped or is far behind'
+          description: >-
+            The side that accepts writes retains WAL until the other side catches up. Run `matriarch status`
+            for the cause, and `matriarch explain migration` for the related problem codes.
+          runbook_url: 'docs/problems.md#kind-migration'
+      - alert: MigrationStalled
+        expr: max_over_time(matriarch_concern{kind="migration"}[4m]) == 2 and matriarch_concern{kind="migration"} > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations: *MigrationStalled
       - alert: TransactionForgotten
         expr: matriarch_concern{kind="transaction"} > 0
         for: 10m

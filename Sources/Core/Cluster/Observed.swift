@@ -28,6 +28,8 @@ package struct Observed: Equatable, Sendable, Codable {
     package var upgrade: ObservedUpgrade?
     /// Asked only for `migrate`, and not part of a saved observation.
     package var migration: Reading<MigrationSurvey>?
+    /// Asked while a migration is in progress, and not part of a saved observation.
+    var migrationMonitor: Reading<MigrationMonitor>?
     /// What each server notes of applies: who holds its lock, then the newest lines of its history; in no saved
     /// observation.
     package var applies: [NodeName: String]?

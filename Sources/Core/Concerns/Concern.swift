@@ -21,6 +21,8 @@ package struct Concern: Hashable, Sendable {
         /// A container, or what it says of itself.
         case part
         case disk, archive, backup, slot, transaction, prepared, certificate, clock
+        /// A migration's replication has stopped or is far behind.
+        case migration
         /// Its rules are not in force.
         case firewall
         /// A server that rests.

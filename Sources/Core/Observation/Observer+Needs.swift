@@ -49,6 +49,19 @@ extension Observer {
         }
     }
 
+    /// Asks a question in the leader's container.
+    func askLeader<Answer>(
+        _ observed: Observed, _ question: (_ container: String, NodeName) -> Question<Answer>
+    ) async -> Reading<Answer> {
+        for (node, shown) in observed.nodes.compactMapValues(\.value) {
+            for container in members(on: node, shown)
+            where container.service == observed.leader?.service && container.state == .running {
+                return await nodes.ask(question(container.id, node))
+            }
+        }
+        return .unreachable("there is no leader")
+    }
+
     private func isFound<Answer>(
         _ address: ContainerAddress, saying answer: Reading<Answer>?, _ observed: Observed
     ) -> Bool {

@@ -104,6 +104,9 @@ package struct Observer: ReadingSource {
         for case .migration(let request) in parts {
             result.migration = await askAboutMigration(request, result)
         }
+        if observed.nodes.isEmpty, parts.contains(.vitals), result.migration == nil {
+            result.migrationMonitor = await monitorMigration(result)
+        }
         // Dumps begin while a Patroni is waited for that does not answer.
         let outdated = parts.filter {
             guard case .vitalsOf(let name) = $0 else { return false }

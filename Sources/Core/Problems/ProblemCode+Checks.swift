@@ -7,7 +7,7 @@ extension ProblemCode {
             .checkWalArchiving, .checkEtcdSpace, .checkClocks, .checkLeaderStable,
             .checkDataVolumes, .checkDataCorruption, .checkCrashes, .checkConnections,
             .checkWraparound, .checkLongTransactions, .checkReplicationSlots,
-            .checkPostgresSupported, .checkMemberCertificates,
+            .checkPostgresSupported, .checkMemberCertificates, .checkMigration, .checkRowSecurity,
         ])
 
     static let checkSingleLeader = Self(
@@ -251,5 +251,27 @@ extension ProblemCode {
             """,
         remedy: """
             Replace the certificate files and reload PostgreSQL.
+            """)
+
+    static let checkMigration = Self(
+        "check-migration", "The migration keeps up",
+        cause: """
+            The check fails if a running migration's replication has stopped, or retains 1 GiB of WAL or more.
+            """,
+        remedy: """
+            Run `matriarch migrate status`.
+            """)
+
+    static let checkRowSecurity = Self(
+        "check-row-security", "Row security protects the tables of Supabase's API",
+        cause: """
+            The anon key is public. The check fails if the role `anon` can read or change a table that has no \
+            row security. It also names the views that `anon` can read with their owner's privileges. Earlier \
+            releases of `migrate` and `backup load` granted every loaded table, view and function in `public` to \
+            `anon` and `authenticated`.
+            """,
+        remedy: """
+            Run `ALTER TABLE … ENABLE ROW LEVEL SECURITY`, and create policies for the intended access. Or run \
+            `REVOKE ALL ON … FROM anon, authenticated`.
             """)
 }

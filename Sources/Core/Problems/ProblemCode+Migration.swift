@@ -4,7 +4,7 @@ extension ProblemCode {
         codes: [
             .migrationUnreachable, .migrationSource, .migrationPrivileges, .migrationData,
             .migrationSchema, .migrationLeftovers, .migrationLimits, .migrationStage,
-            .migrationSchemaChanged, .migrationUnproven, .migrationUnfinished,
+            .migrationSchemaChanged, .migrationUnproven, .migrationUnfinished, .migrationStalled,
         ])
 
     static let migrationUnreachable = Self(
@@ -59,12 +59,12 @@ extension ProblemCode {
     static let migrationLeftovers = Self(
         "migration-leftovers", "A database is already in use",
         cause: """
-            The cluster's database has tables in a schema that would be migrated, or one side still \
-            has the write fence of an earlier migration.
+            The cluster's database has objects in a schema that would be migrated, or the source takes part in \
+            another migration.
             """,
         remedy: """
-            Drop the objects that the message names, or migrate into an empty database with \
-            `migration.database`.
+            Migrate into an empty database with `migration.database`, or finish the other migration. To replace \
+            the copy of an abandoned attempt, run `matriarch migrate start --accept data-loss`.
             """)
 
     static let migrationLimits = Self(
@@ -89,12 +89,12 @@ extension ProblemCode {
     static let migrationSchemaChanged = Self(
         "migration-schema-changed", "The schemas of the source and the cluster differ",
         cause: """
-            A table, column or sequence was changed on one side after the migration started. \
-            Logical replication does not carry DDL.
+            A definition, owner, privilege, membership or setting differs between the two sides. Logical \
+            replication does not carry DDL.
             """,
         remedy: """
-            Make the same change on the other side, as the table's owner. Before the cutover, run \
-            `matriarch migrate start` afterwards, which copies new tables.
+            Make the same change on the other side, as the object's owner. After adding a table, run `matriarch \
+            migrate start` again. List an intended difference in `migration.acceptDifferences`.
             """)
 
     static let migrationUnproven = Self(
@@ -115,4 +115,16 @@ extension ProblemCode {
             the source.
             """,
         remedy: "Restore the block, run `matriarch migrate finish`, and then remove the block.")
+
+    static let migrationStalled = Self(
+        "migration-stalled", "A migration has stopped or is far behind", kinds: [.migration],
+        cause: """
+            Replication between the source and the cluster has stopped, a switch was interrupted, or one side \
+            retains 1 GiB of WAL or more (critical from 10 GiB). The side that accepts writes retains WAL until \
+            the other side catches up, which can fill its disk.
+            """,
+        remedy: """
+            Run `matriarch migrate status`, which names the cause and the next command. To release the WAL and \
+            give up the migration, run `matriarch migrate finish`.
+            """)
 }

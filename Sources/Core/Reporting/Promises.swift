@@ -36,9 +36,10 @@ extension Look {
 
     /// Those that have to be tried on a server, by their names.
     package func trials() -> [Trial: Question<Promise>] {
-        topology.desired.components.all.reduce(into: dnsTrials.merging(largePacketTrials) { $1 }) {
-            $0.merge($1.trials(self)) { $1 }
-        }
+        let all =
+            [dnsTrials, largePacketTrials, rowSecurityTrials]
+            + topology.desired.components.all.map { $0.trials(self) }
+        return all.reduce(into: [:]) { $0.merge($1) { $1 } }
     }
 
     /// Holds where nothing of these kinds needs somebody.

@@ -42,7 +42,8 @@ extension ClusterStatus {
         }
     }
 
-    private static let families = whole + ofMembers + ofPostgres + ofServers + ofPoolers + ofBackups
+    private static let families =
+        whole + ofMembers + ofPostgres + ofServers + ofPoolers + ofBackups + ofMigrations
 
     private static let whole = [
         Family("healthy", "1 if matriarch status exits with 0.") { one($0.isHealthy ? 1 : 0) },
@@ -196,6 +197,20 @@ extension ClusterStatus {
         },
         Family("backup_proof_good", "1 if the last restore test succeeded.") {
             one($0.backups?.isProven.map { $0 ? 1 : 0 })
+        },
+    ]
+
+    private static let ofMigrations = [
+        Family(
+            "migration_lag_bytes",
+            "Bytes of WAL that the following side of a migration has not confirmed."
+        ) {
+            one($0.observed.migrationMonitor?.value?.slot?.lagBytes)
+        },
+        Family("migration_retained_bytes", "Bytes of WAL that each side retains for a migration.") {
+            ($0.observed.migrationMonitor?.value?.retainedBytes ?? []).map {
+                Sample(labels: [("side", $0.side.rawValue)], value: $0.bytes)
+            }
         },
     ]
 

@@ -92,7 +92,12 @@ struct MigrateCommand: ParsableCommand {
                   matriarch migrate status cluster.yaml
                 """)
 
+        enum Format: String, ExpressibleByArgument, CaseIterable { case text, json }
+
         @OptionGroup var manifest: ManifestOptions
+
+        @Option(help: "The output format.")
+        var format = Format.text
 
         func run() async throws {
             let entry = try manifest.onlyCluster()
@@ -101,7 +106,9 @@ struct MigrateCommand: ParsableCommand {
                 try await $0.survey(request, in: entry.desired)
             }
             Console.write(
-                survey.statusLines.map { manifest.typed($0).safeForTerminal + "\n" }.joined())
+                format == .json
+                    ? survey.statusJSON(of: entry.desired.name).prettyText
+                    : survey.statusLines.map { manifest.typed($0).safeForTerminal + "\n" }.joined())
             if !survey.problems.isEmpty { throw ExitCode(1) }
         }
     }
@@ -109,11 +116,12 @@ struct MigrateCommand: ParsableCommand {
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "verify",
-            abstract: "Prove that every row has arrived.",
+            abstract: "Prove that both databases are equal.",
             discussion: """
                 Compares the row count and a hash of every table on both sides, at one common \
                 moment. Writers wait for a fraction of a second, and the comparison then reads \
-                both databases completely. Exits with 1 if a table differs.
+                both databases completely. Also compares definitions, privileges and settings. \
+                Exits with 1 if there is a difference.
 
                 Examples:
 

@@ -7,6 +7,7 @@ enum MigrationPromises {
             try MigrationSurvey(output: bytes)
         }
         try promise(survey?.statusLines.isEmpty != true, "a status without lines")
+        _ = try reading("slots", as: AnswerProblem.self) { try MigrationMonitor(output: bytes) }
         let progress = try reading("progress", as: AnswerProblem.self) {
             try CopyProgress(output: bytes)
         }

@@ -5,6 +5,7 @@ The SQL is the text that the rendering tests hold the program to. `make test-dep
 """
 
 import glob
+import json
 import os
 import pathlib
 import re
@@ -389,6 +390,29 @@ class DumpTests(unittest.TestCase):
             "matriarch: the objects of the role legacy belong to postgres",
             "matriarch: the privileges of the role ghost are dropped", "matriarch: the role viewer is mapped to reports"]))
         self.assertEqual(self.server.sql("old", "set role reports", "table note"), "GRANT ALL ON x TO ghost;")
+
+    def test_a_load_opens_nothing_to_supabases_api(self):
+        self.server.prepare(crm="old")
+        query = (DUMP.parents[2] / "Services/open_tables.sql").read_text(encoding="utf-8")
+        for words in ((), ("clean",)):
+            self.load(self.dump("shop"), "old", *words)
+            self.assertEqual(json.loads(self.server.sql("old", query)), {"tables": [], "views": []})
+        self.server.sql("old", "create table open (id int)", "create view seen as table film", "create table closed (id int)",
+                        "alter table closed enable row level security")
+        self.assertEqual(json.loads(self.server.sql("old", query)), {"tables": ["public.open"], "views": ["public.seen"]})
+
+    def test_a_supabase_database_loads_its_own_dump(self):
+        for database in ("crm", "old"):
+            self.server.prepare(crm=database)
+        self.load(self.dump("shop"), "crm")
+        self.server.sql("crm", "create schema if not exists realtime", "alter publication supabase_realtime add table film",
+                        "create table realtime.messages (day int primary key) partition by list (day)",
+                        "create table realtime.today partition of realtime.messages default")
+        dump = self.dump("crm")
+        for database, *words in (("old",), ("crm", "clean")):
+            self.load(dump, database, *words)
+            self.assertEqual(self.server.sql(database, "select tablename from pg_publication_tables",
+                                             "select has_table_privilege('anon', 'film', 'select')"), "film\nf")
 
     def test_any_pg_restore_loads_a_dump(self):
         self.server.sql("postgres", "create database plain template template0")

@@ -46,6 +46,8 @@ def until(is_done):
 
 
 class Migrating(unittest.TestCase):
+    parts = PARTS
+
     @classmethod
     def setUpClass(cls):
         cls.source = start_server("SOURCE_PROGRAMS")
@@ -86,7 +88,7 @@ class Migrating(unittest.TestCase):
         outcome = subprocess.run(
             [sys.executable, "-B", "-c", MAIN], input=json.dumps({**self.request, "action": action}), text=True,
             capture_output=True, timeout=150 * FACTOR, check=False, env={
-                "PYTHONPATH": f"{PARTS}/Migration:{PARTS}/Postgres/Database", "PGDATA": self.cluster.folder + "/data"})
+                "PYTHONPATH": f"{self.parts}/Migration:{self.parts}/Postgres/Database", "PGDATA": self.cluster.folder + "/data"})
         self.assertNotIn("mover-secret", outcome.stdout + outcome.stderr)
         self.assertNotIn("Traceback", outcome.stderr)
         if outcome.returncode:
@@ -96,7 +98,8 @@ class Migrating(unittest.TestCase):
     def start(self, *actions):
         for action in actions or ("load", "identify", "publish", "subscribe"):
             self.act(action)
-        until(lambda: self.act("progress")["tablesLeft"] == 0)
+        while left := self.act("progress")["tablesLeft"]:
+            until(lambda: self.act("progress")["tablesLeft"] < left)
         self.act("analyze")
 
     def prove(self):

@@ -23,6 +23,11 @@ class SafetyTests(test_migration.Migrating):
         self.add_witness(self.new)
         self.act("prove")
 
+    def test_the_load_runs_no_function_of_a_domain_as_superuser(self):
+        self.old(f"create function a_one() returns int language plpgsql as $${WITNESS}$$", "create domain d as int check (value = a_one())",
+                 "create function z(x d[] default '{1}') returns int language sql as 'select 1'")
+        self.act("load")
+
     def test_the_check_runs_no_function_of_the_owner_as_the_sources_superuser(self):
         self.request["source"] = self.request["sourceAdmin"]
         self.add_witness(self.old)

@@ -139,6 +139,29 @@ struct MigrationPlanTests {
         #expect(try world.plan().blockers.map(\.code) == [.migrationUnfinished])
     }
 
+    @Test(
+        "a second attempt drops the old copy with consent, and other subscribers need consent too")
+    mutating func secondAttempt() throws {
+        (survey.state, survey.replication) = (nil, nil)
+        survey.source?.hasMigration = false
+        survey.source?.publicationsOfAllTables = ["warehouse"]
+        survey.cluster.hasLeftovers = true
+        #expect(verbs(try plan(.following)) == [.discard, .load, .publish, .subscribe])
+        #expect(try plan(.following).hazards == [.dataLoss, .sourceSubscribers])
+    }
+
+    @Test(
+        "a difference stops a cutover, needs consent in a rollback, and is part of the JSON status")
+    mutating func differences() throws {
+        let difference = "INDEX public.film_title is missing in the cluster"
+        survey.replication?.differences = [difference]
+        #expect(try plan(.cutOver).blockers.map(\.seen) == [difference])
+        #expect(survey.statusJSON(of: "shop")["problems"] == .strings([difference]))
+        survey.state?.writer = .cluster
+        #expect(try plan(.rolledBack).hazards == [.dataLoss])
+        #expect(survey.statusJSON(of: "shop")["rollback_keeps_writes"] == .bool(true))
+    }
+
     @Test("progress has a rate and a remaining time")
     func progress() {
         let first = CopyProgress(tablesLeft: 3, totalBytes: 1 << 30, copiedBytes: 0, seconds: 100)

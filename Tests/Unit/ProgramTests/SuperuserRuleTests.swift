@@ -74,8 +74,11 @@ struct SuperuserRuleTests {
             }
         }
         // The target schema of CREATE EXTENSION, a setting of Realtime's own sessions, and REFRESH MATERIALIZED VIEW,
-        // which runs as the view's owner.
+        // which runs as the view's owner. The others are a remedy's text, and a setting that is only copied.
         #expect(
-            found.sorted() == ["CatalogTasks.swift", "SupabaseDefaults.swift", "migration_copy.py"])
+            found.sorted() == [
+                "CatalogTasks.swift", "MigrationPreflight.swift", "SupabaseDefaults.swift",
+                "migration_copy.py", "migration_load.py",
+            ])
     }
 }

@@ -84,12 +84,6 @@ package struct Migration: DeclaredPart {
             .merged(with: .object(["ignore_slots": .array(ignored)]))
     }
 
-    /// `status` does not connect to the source, so it cannot tell whether replication works.
-    package func fact(_ look: Look) -> String? {
-        look.observed.migrationRecords.isEmpty
-            ? nil : "in progress, and not checked here: see matriarch migrate status"
-    }
-
     /// Without the block, the poolers would send clients to a copy that refuses writes, and nothing would remove the
     /// replication slots.
     package static func plan(_ draft: Draft, at moment: PlanMoment) {

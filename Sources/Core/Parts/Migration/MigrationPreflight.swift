@@ -57,7 +57,7 @@ struct MigrationPreflight {
                 .migrationLeftovers, seen: "it has the schema matriarch_migration",
                 expected: "a database that takes part in no other migration",
                 remedy:
-                    "Run matriarch migrate finish for the other migration. If that one has cut over, this source is out of date."
+                    "Run matriarch migrate finish for the other migration, or see “The cluster is lost” in docs/migrate.md. If that one has cut over, this source is out of date."
             )
         }
     }
@@ -91,6 +91,12 @@ struct MigrationPreflight {
             .migrationData, source.generatedIdentities, "a generated column identifies the rows of",
             expected: "a replica identity without generated columns, which are not replicated",
             remedy: "Add a primary key of ordinary columns, and set REPLICA IDENTITY DEFAULT.")
+        block(
+            .migrationData, source.replicaTriggers,
+            "replication would fire the ALWAYS or REPLICA triggers of",
+            expected: "triggers that fire only on the side that accepts writes",
+            remedy:
+                "Run ALTER TABLE … ENABLE TRIGGER … (or DISABLE) until the migration is finished.")
         if source.largeObjects > 0 {
             block(
                 .migrationData, seen: "it has \(plural(source.largeObjects, "large object"))",
@@ -181,6 +187,10 @@ struct MigrationPreflight {
             (
                 "load the excluded rows that these refer to before the cutover",
                 survey.start?.outsideReferences
+            ),
+            (
+                "run ALTER DOMAIN … VALIDATE CONSTRAINT, or updating an invalid row stops replication",
+                survey.start?.unvalidatedDomains
             ),
             ("generated columns are computed again", survey.start?.generatedColumns),
             ("a rollback does not refresh the views of other owners", survey.start?.unownedViews),

@@ -222,6 +222,13 @@ struct MigrationStage {
         if state.proof?.problems.isEmpty == false {
             return add(.rollback, because: survey.proofText, .dataLoss)
         }
+        if !replication.differences.isEmpty {
+            return add(
+                .rollback,
+                because:
+                    "replication skips DDL: \(replication.differences.prefix(10).joined(separator: "; "))",
+                .dataLoss)
+        }
         add(.rollback, because: "the source has followed the writes since the cutover", .writePause)
     }
 

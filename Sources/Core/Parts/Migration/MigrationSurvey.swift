@@ -1,5 +1,3 @@
-import FoundationEssentials
-
 /// What migration_survey.py reports about both databases of a migration.
 package struct MigrationSurvey: Equatable, Sendable, Codable {
     enum Side: String, Sendable, Codable { case source, cluster }
@@ -33,6 +31,8 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         var tables: Int
         var bytes: Int64
         var notOwned: [String]
+        /// Tables with a trigger that also fires for replicated changes.
+        var replicaTriggers: [String]
         var keyless: [String]
         /// Tables without a key that have a column without an equality operator.
         var incomparable: [String]
@@ -56,6 +56,7 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
     /// What matters only before the schema is loaded. migration_obstacles.py describes the lists.
     struct Start: Equatable, Sendable, Codable {
         var roleDifferences: [String]
+        var unvalidatedDomains: [String]
         var copiedSettings: [String]
         var omittedSettings: [String]
         var attachments: [String]
@@ -113,7 +114,7 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         var isReclaimed: Bool
         /// Differences in tables and columns, which stop replication.
         var schemaChanges: [String]
-        /// All other differences apart from rows. They stop a cutover, but not a rollback.
+        /// All other differences apart from rows. They stop a cutover, and a rollback needs consent.
         var differences: [String]
         var unfollowed: [String]
         /// How many tables are still being copied.
@@ -140,13 +141,7 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
 
 extension MigrationSurvey {
     package init(output: [UInt8]) throws(AnswerProblem) {
-        guard output.count < 1 << 24,
-            let survey = try? JSONDecoder().decode(Self.self, from: Data(output))
-        else {
-            throw AnswerProblem(
-                asked: "the state of the migration", saw: output, expected: "one JSON object")
-        }
-        self = survey
+        self = try Self(json: output, asked: "the state of the migration")
     }
 }
 
@@ -154,15 +149,8 @@ extension Observer {
     func askAboutMigration(_ request: MigrationRequest, _ observed: Observed) async -> Reading<
         MigrationSurvey
     > {
-        for (node, shown) in observed.nodes.compactMapValues(\.value) {
-            for container in members(on: node, shown)
-            where container.service == observed.leader?.service && container.state == .running {
-                return await nodes.ask(
-                    request.question("survey", in: container.id, on: node) {
-                        try MigrationSurvey(output: $0)
-                    })
-            }
+        await askLeader(observed) {
+            request.question("survey", in: $0, on: $1) { try MigrationSurvey(output: $0) }
         }
-        return .unreachable("there is no leader")
     }
 }

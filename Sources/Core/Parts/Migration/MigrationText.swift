@@ -87,6 +87,24 @@ extension MigrationSurvey {
         return rows.map { "\($0):" + String(repeating: " ", count: 14 - $0.count) + $1 }
     }
 
+    /// The status for programs. A value that is unknown or does not apply is null.
+    package func statusJSON(of cluster: ClusterName) -> JSONValue {
+        let slot = replication?.slot
+        let fields: [String: JSONValue?] = [
+            "cluster": .string(cluster.rawValue),
+            "writer": state.map { .string($0.writer.rawValue) },
+            "tables_left": state?.isFollowing == true
+                ? replication.map { .int(Int64($0.copying)) } : nil,
+            "lag_bytes": slot.map { .int($0.lagBytes) },
+            "retained_bytes": slot.map { .int($0.retainedBytes) },
+            "verified": .bool(isProven && replication != nil),
+            "rollback_keeps_writes": state?.writer == .cluster
+                ? replication.map { .bool($0.slot != nil) } : nil,
+            "problems": .strings(problems), "next": .string(nextCommand),
+        ]
+        return .object(fields.mapValues { $0 ?? .null })
+    }
+
     private var nextCommand: String {
         guard let state, sourceError == nil else { return "matriarch migrate check" }
         guard let replication else {

@@ -38,23 +38,45 @@ set search_path = pg_catalog, pg_temp as $$ begin
     return null;
 end $$;
 """
-# The operator calls this in the source if the cluster is lost. Replicated rows have not advanced the sequences.
+# The operator calls take_over in the source if the cluster is lost. Replicated rows have not advanced the sequences.
+# A superuser reads each table as its owner (S17), who cannot see all rows if the table forces row security.
 TAKE_OVER = f"""
-create or replace function {NAME}.take_over() returns void language plpgsql
-set search_path = pg_catalog, pg_temp set row_security = off as $$ declare s record; begin
-    perform from pg_subscription join pg_database d on d.oid = subdbid
-        where subname = '{NAME}' and subenabled and datname = current_database();
-    if found then raise 'first run ALTER SUBSCRIPTION {NAME} DISABLE'; end if;
-    for s in select distinct seqrelid::regclass as sequence, attrelid::regclass as relation, attname, seqincrement > 0 as rises, seqmin, seqmax
+create or replace function {NAME}.advance_sequences() returns void language plpgsql
+set search_path = pg_catalog, pg_temp set row_security = off as $$
+declare s record; query text; used bigint; is_superuser boolean = (select rolsuper from pg_roles where rolname = current_user);
+begin
+    for s in select distinct seqrelid::regclass as sequence, attrelid::regclass as relation, attname, seqincrement > 0 as rises,
+            seqmin, seqmax, relowner::regrole, relforcerowsecurity
         from (select objid, refobjid, refobjsubid from pg_depend where classid = 'pg_class'::regclass and refclassid = classid
             union select refobjid, adrelid, adnum from pg_depend join pg_attrdef d on (classid, objid) = (d.tableoid, d.oid)
         ) uses (seqrelid, attrelid, attnum) join pg_sequence using (seqrelid) join pg_attribute using (attrelid, attnum)
-        join pg_type t on t.oid = atttypid join pg_trigger on (tgrelid, tgname) = (attrelid, '{NAME}') where typcategory = 'N'
+        join pg_class c on c.oid = attrelid join pg_type t on t.oid = atttypid
+        join pg_trigger on (tgrelid, tgname) = (attrelid, '{NAME}') where typcategory = 'N'
     loop
-        execute format('select setval($1, %s(%I)::bigint) from %s where %2$I between $2 and $3 having %1$s(%2$I) %4$s (select last_value from %5$s)',
-            case when s.rises then 'max' else 'min' end, s.attname, s.relation, case when s.rises then '>=' else '<=' end, s.sequence)
-            using s.sequence, s.seqmin, s.seqmax;
+        query = format('select %s(%I)::bigint from %s where %2$I between %4$s and %5$s',
+            case when s.rises then 'max' else 'min' end, s.attname, s.relation, s.seqmin, s.seqmax);
+        if not is_superuser then
+            execute query into used;
+        elsif s.relforcerowsecurity then
+            raise warning 'advance the sequence % yourself', s.sequence;
+            continue;
+        else
+            execute format('create function pg_temp.used() returns bigint language plpgsql security definer as %L;
+                alter function pg_temp.used() owner to %s', 'begin return (' || query || '); end', s.relowner);
+            execute 'select pg_temp.used()' into used;
+            set search_path = pg_catalog, pg_temp;
+            drop function pg_temp.used();
+        end if;
+        execute format('select setval($1, $2) from %s where $2 %s last_value', s.sequence, case when s.rises then '>=' else '<=' end)
+            using s.sequence, used;
     end loop;
+end $$;
+create or replace function {NAME}.take_over() returns void language plpgsql security definer
+set search_path = pg_catalog, pg_temp as $$ begin
+    perform from pg_subscription join pg_database d on d.oid = subdbid
+        where subname = '{NAME}' and subenabled and datname = current_database();
+    if found then raise 'first run ALTER SUBSCRIPTION {NAME} DISABLE'; end if;
+    perform {NAME}.advance_sequences();
     perform setval('{NAME}.fence', {RECLAIMED});
 end $$;
 """
@@ -67,16 +89,17 @@ def install(side: Side) -> None:
         side.run(f"create table if not exists {NAME}.state (value jsonb not null)")
     # Default privileges must not let other roles open the fence. Backups that those roles take must keep working.
     others = ", ".join(["public", *side.column(
-        f"""select distinct grantee::regrole::text from pg_namespace n join pg_class on relnamespace = n.oid, aclexplode(relacl || nspacl)
+        f"""select distinct grantee::regrole::text from pg_namespace n join pg_class on relnamespace = n.oid
+        join pg_proc on pronamespace = n.oid, aclexplode(relacl || nspacl || proacl)
         where nspname = '{NAME}' and grantee not in (0, relowner) and pg_get_userbyid(grantee) !~ '^{NAME}'""")])
-    for objects in ("all tables in schema", "all sequences in schema", "schema"):
+    for objects in ("all tables in schema", "all sequences in schema", "all functions in schema", "schema"):
         side.run(f"revoke all on {objects} {NAME} from {others}")
     side.run(f"grant usage on schema {NAME} to public; grant select on {NAME}.gate, {NAME}.fence, {MARKER} to public")
 
 
 def add_triggers(side: Side) -> None:
     """In the source, the triggers also fire for bulk loaders that set session_replication_role."""
-    for table in side.unfenced():
+    for table in side.unfenced("A" if side.name == "source" else "OA"):
         side.change_table(
             f"create or replace trigger {NAME} before insert or update or delete or truncate on {table}"
             f" for each statement execute function {NAME}.check_fence()"

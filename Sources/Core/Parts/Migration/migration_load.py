@@ -2,6 +2,7 @@
 
 import json
 import re
+from typing import Any
 
 import database_comparison as comparison
 import psycopg2  # type: ignore[import-untyped]
@@ -54,7 +55,8 @@ def script(entries: list[Entry], roles: RoleMap) -> list[tuple[str, str]]:
             text = f"{function[1]}plpgsql immutable {attributes} as 'begin return null; end'; {roles.rewrite(entry.statements[-1])}"
         if text:
             first.append((entry.key, text))
-    return first + last
+    # A default value can invoke the functions of a domain, which precede it in the dump.
+    return first + last[::-1]
 
 
 def copy_privileges(schemas: Schemas) -> None:
@@ -75,8 +77,8 @@ def copy_privileges(schemas: Schemas) -> None:
                 cluster.run(f"grant {privilege} {target} to {quote(role)}{' with grant option' * is_grantable}")
 
 
-def copy_settings(schemas: Schemas) -> list[str]:
-    """Sets the source's settings for this database only, unless the cluster has its own value. Returns their keys."""
+def copy_settings(schemas: Schemas) -> None:
+    """Sets the source's settings for this database only, unless the cluster has its own value."""
     cluster, wanted = schemas.cluster, schemas.settings()[0]
     database = quote(cluster.address["dbname"])
     for role, name in wanted.keys() - comparison.settings(cluster.rows).keys():
@@ -90,7 +92,6 @@ def copy_settings(schemas: Schemas) -> list[str]:
                         if name == "search_path" else f"{alter} = {value}")
         except psycopg2.DataError:
             raise Failure(f"the cluster rejects the value of {setting_key(role, name)}. List it in migration.acceptDifferences") from None
-    return [setting_key(*key) for key in wanted]
 
 
 def load(migration: Migration) -> None:
@@ -101,15 +102,27 @@ def load(migration: Migration) -> None:
         return
     source, cluster, schemas = migration.source, migration.cluster, Schemas(migration)
     entries, own = dump(source), {entry.key for entry in dump(cluster)}
-    state = dict(writer="source", source=identity(source), isLoading=True, ownObjects=sorted(own),
-                 ownSchemas=[name for name in cluster.column(SCHEMAS) if name not in source.schemas])
-    new = [entry for entry in entries if entry.schema != "-" or entry.key not in own or entry.kind in ("ACL", "DEFAULT ACL", "COMMENT")]
-    steps = script(new, RoleMap(schemas.targets, [], schemas.owner))
+    # The source does not quote the names that a later version has made keywords, such as system_user.
+    quoted = entries if source.version == cluster.version else dump(source, quotes_all=True)
+    if quoted is not entries and (len(quoted) != len(entries) or dump(source) != entries):
+        raise Failure("the source's schema changed while it was read. Try again")
+    state: dict[str, Any] = dict(
+        writer="source", source=identity(source), isLoading=True, ownObjects=sorted(own),
+        ownSchemas=[name for name in cluster.column(SCHEMAS) if name not in source.schemas])
+    # What an earlier attempt has left does not count as the cluster's own, so the comparison names it.
+    earlier = json.loads(cluster.value(f"select obj_description(to_regclass('{NAME}.gate'), 'pg_class')") or "{}")
+    state.update(earlier)
+    state["ownSchemas"] = [name for name in state["ownSchemas"] if name not in source.schemas]
+    state["settings"] = sorted({*earlier.get("settings", []), *(setting_key(*key) for key in schemas.settings()[0])})
+    new = [index for index, entry in enumerate(entries)
+           if entry.schema != "-" or entry.key not in own or entry.kind in ("ACL", "DEFAULT ACL", "COMMENT")]
+    steps = script([quoted[index] for index in new], RoleMap(schemas.targets, [], schemas.owner))
     for start in range(0, len(steps) or 1, BATCH):
         with cluster.transaction():
             if start == 0:
                 install(cluster)
                 cluster.set_fence(CLOSED)
+                cluster.run(f"comment on table {NAME}.gate is %s", json.dumps({key: state[key] for key in ("ownObjects", "ownSchemas", "settings")}))
                 cluster.run(f"delete from {NAME}.state; insert into {NAME}.state values (%s);"
                             f" drop publication if exists {NAME}; create publication {NAME}", json.dumps(state))
             cluster.run(f"set local check_function_bodies = off; set local xmloption = content; {SUSPEND_DEFAULT_PRIVILEGES}")
@@ -120,10 +133,11 @@ def load(migration: Migration) -> None:
                     raise Failure(f"{key} could not be created: {reason(error)}") from None
             cluster.run(RESUME_DEFAULT_PRIVILEGES)
     copy_privileges(schemas)
+    copy_settings(schemas)
     # PostgreSQL may print a definition differently than it was given, and a schema that existed keeps its owner.
     given, printed = schemas.definitions(entries, dump(cluster))
-    keys = {entry.key for entry in new} | {f"OWNER OF {key}" for key in own if key.startswith("SCHEMA ")}
-    migration.save(isLoading=False, settings=copy_settings(schemas), deviations={
+    keys = {entries[index].key for index in new} | {f"OWNER OF {key}" for key in own if key.startswith("SCHEMA ")}
+    migration.save(isLoading=False, deviations={
         key: comparison.deviation(given[key], printed[key]) for key in keys & given.keys() & printed.keys() if given[key] != printed[key]})
 
 

@@ -35,7 +35,7 @@ def extensions(migration: Migration) -> dict[str, str]:
             if name not in SPILO_EXTENSIONS + request["excludeExtensions"] and schema not in request["excludeSchemas"]}
 
 
-def dump(side: Side) -> list[Entry]:
+def dump(side: Side, *, quotes_all: bool = False) -> list[Entry]:
     """The migrated objects of one side, from the pg_dump of the cluster's version."""
     migration, address = side.migration, dict(side.address)
     others = side.column("select nspname from pg_namespace where nspname !~ '^pg_' and nspname <> all (%s)", side.schemas)
@@ -43,7 +43,7 @@ def dump(side: Side) -> list[Entry]:
     # The password stays out of the process list.
     variables = {**os.environ, "PGPASSWORD": address.pop("password", "")}
     address["options"] = (f"{address.get('options', '')} {KEEPALIVES} --search_path=pg_catalog --role=none --timezone=UTC"
-                          " --standard_conforming_strings=on --bytea_output=hex --lc_monetary=C --quote_all_identifiers=off")
+                          f" --standard_conforming_strings=on --bytea_output=hex --lc_monetary=C --quote_all_identifiers={quotes_all}")
     result = subprocess.run(
         [f"{migration.request['programs']}/{migration.cluster.version}/bin/pg_dump", "--no-password", "--schema-only",
          "--dbname", psycopg2.extensions.make_dsn(**address), "--no-publications", "--no-subscriptions", "--no-tablespaces",
@@ -56,7 +56,7 @@ def dump(side: Side) -> list[Entry]:
                   for table in migration.state.get("identities", {}) for kind in ("FULL", "NOTHING")}
     found = []
     for entry in comparison.entries(result.stdout.decode()):
-        entry.statements = [text for text in entry.statements if not SKIPPED.match(text) and text not in identities]
+        entry.statements = [text for text in entry.statements if not SKIPPED.match(comparison.unquoted(text[:500])) and text not in identities]
         # Privileges on PostgreSQL's own objects would expose the whole cluster.
         if entry.statements and entry.schema != "pg_catalog" and (entry.kind != "EXTENSION" or entry.name in wanted) \
                 and not entry.key.startswith(("COMMENT EXTENSION ", "ACL SCHEMA pg_")):
@@ -95,7 +95,7 @@ class Schemas:
     def privileges(self) -> dict[str, tuple[set[Grant], Access]]:
         """The privileges that each object of the cluster should have, and those that it has."""
         def key(access: Access, owner: str | None) -> str:
-            return f"PRIVILEGES ON {access.target}{access.column}" + f" OF {owner}" * access.target.startswith("NEW ")
+            return f"PRIVILEGES ON {comparison.unquoted(access.target + access.column)}" + f" OF {owner}" * access.target.startswith("NEW ")
 
         present = {key(access, access.owner): access for access in comparison.privileges(self.cluster.rows, self.cluster.schemas)}
         wanted: dict[str, set[Grant]] = {}
@@ -198,8 +198,12 @@ class Schemas:
         for key in set(state.get("ownObjects", [])) - set(old):
             new.pop(key, None)
         for key in old.keys() & new.keys():
-            if old[key] != new[key] and (comparison.deviation(old[key], new[key]) == state.get("deviations", {}).get(key)
-                                         or self.is_same_view(old[key], new[key], new.get(f"OWNER OF {key}", self.owner))):
+            if old[key] == new[key]:
+                continue
+            # Earlier releases did not record the deviations.
+            is_reprinted = (comparison.deviation(old[key], new[key]) == state["deviations"].get(key) if "deviations" in state
+                            else comparison.outline(old[key]) == comparison.outline(new[key]))
+            if is_reprinted or self.is_same_view(old[key], new[key], new.get(f"OWNER OF {key}", self.owner)):
                 new[key] = old[key]
         for key, (wanted, access) in self.privileges().items():
             old[key], new[key] = ("\n".join(

@@ -55,8 +55,11 @@ where nspname !~ '^(pg_.*|information_schema|metric_helpers|zmon_utils|matriarch
     and (nspname <> 'user_management' or exists (select from pg_class where relnamespace = n.oid))
     and not exists (select from pg_depend where (classid, objid, deptype) = ('pg_namespace'::regclass, n.oid, 'e'))
 """
-RELATIONS = """
-select c.*, format('%%I.%%I', nspname, relname) as name from pg_class c join pg_namespace n on n.oid = relnamespace
+# Both sides quote the keywords of the cluster's version, so that a table has one name.
+RELATION_NAME = " || '.' || ".join(
+    f"""case when {name} = any (%(keywords)s) then '"' || {name} || '"' else quote_ident({name}) end""" for name in ("nspname", "relname"))
+RELATIONS = f"""
+select c.*, {RELATION_NAME} as name from pg_class c join pg_namespace n on n.oid = relnamespace
 where nspname = any (%(schemas)s) and relkind in ('r', 'p', 'S', 'm', 'f')
     and not exists (select from pg_depend where (classid, objid, deptype) = ('pg_class'::regclass, c.oid, 'e'))
     and (current_database() <> 'postgres' or relname !~ '^(postgres_log|failed_authentication)[_0-9]*$')
@@ -152,16 +155,26 @@ class Side:
         """Rows about the migrated relations, always from the catalog and never from the publication."""
         excluded = [] if with_excluded else self.migration.request["excludeTableData"]
         return self.rows(f'select {columns} from ({RELATIONS}) r where {condition} order by name collate "C"',
-                         {"schemas": self.schemas, "excluded": excluded})
+                         {"schemas": self.schemas, "excluded": excluded, "keywords": self.migration.keywords})
 
     def names(self, condition: str) -> list[str]:
         return [row[0] for row in self.relations(condition)]
 
     def tables(self) -> dict[str, dict[str, str]]:
         """The tables that hold rows, with the type of each column."""
-        columns = """(select json_object_agg(attname, format_type(atttypid, atttypmod)) from pg_attribute
+        columns = """(select json_object_agg(attname, replace(format_type(atttypid, atttypmod), '"', '')) from pg_attribute
             where attrelid = r.oid and attnum > 0 and not attisdropped)"""
         return {name: types or {} for name, types in self.relations("relkind = 'r'", f"name, {columns}")}
+
+    def tables_digest(self) -> str:
+        """Changes with any DDL that can change rows without replicating them, even if it is reverted afterwards.
+
+        A rewrite updates the column's catalog row, and a renaming updates the row type's. The table's file is not
+        part of the digest, because it also changes with TRUNCATE, which is replicated.
+        """
+        versions = """name, oid, pg_get_expr(relpartbound, 0), (select xmin::text from pg_type where oid = reltype),
+            (select string_agg(xmin::text, ' ' order by attnum) from pg_attribute where attrelid = r.oid and attnum > 0)"""
+        return hashlib.sha256(json.dumps(self.relations("relkind = 'r'", versions)).encode()).hexdigest()
 
     def keyless(self) -> dict[str, str]:
         """The tables that would refuse UPDATE and DELETE once they are published, with their replica identity."""
@@ -170,9 +183,9 @@ class Side:
             and indimmediate and (relreplident = 'd' and indisprimary or relreplident = 'i' and indisreplident))""",
             "name, relreplident"))
 
-    def unfenced(self) -> list[str]:
+    def unfenced(self, modes: str = "OA") -> list[str]:
         return self.names(f"""relkind in ('r', 'p') and not exists (
-            select from pg_trigger where (tgrelid, tgname) = (r.oid, '{NAME}') and tgenabled in ('O', 'A'))""")
+            select from pg_trigger where (tgrelid, tgname) = (r.oid, '{NAME}') and tgenabled::text ~ '[{modes}]')""")
 
     def unpublished(self) -> list[str]:
         return self.names(f"""relkind = 'r' and r.oid not in (select prrelid from pg_publication_rel
@@ -234,8 +247,9 @@ class Side:
     def subscribed(self) -> dict[str, bool]:
         """For each table of the subscription, whether its initial copy is complete."""
         return dict(self.rows(
-            "select srrelid::regclass::text, srsubstate in ('r', 's') from pg_subscription_rel where srsubid = %s",
-            [self.subscription("oid")]))
+            f"""select {RELATION_NAME}, srsubstate in ('r', 's') from pg_subscription_rel join pg_class c on c.oid = srrelid
+            join pg_namespace n on n.oid = relnamespace where srsubid = %(oid)s""",
+            {"oid": self.subscription("oid"), "keywords": self.migration.keywords}))
 
 
 class Migration:
@@ -246,6 +260,7 @@ class Migration:
         self.cluster = Side(self, "cluster", {**request["local"], "dbname": request["database"]})
         if self.cluster.value("select pg_is_in_recovery()"):
             raise Failure("this member is no longer the leader")
+        self.keywords = self.cluster.column("select word from pg_get_keywords() where catcode <> 'U'")
         self.state: dict[str, Any] = {}
         self.read_state()
 
@@ -303,17 +318,10 @@ class Migration:
         return int(self.cluster.value("select left(pg_walfile_name(pg_current_wal_lsn()), 8)"), 16)
 
     def schema_digest(self) -> str:
-        """Changes with any DDL that can change rows without replicating them, even if it is reverted afterwards.
-
-        A rewrite updates the column's catalog row, and a renaming updates the row type's. The table's file is not
-        part of the digest, because it also changes with TRUNCATE, which is replicated.
-        """
-        versions = """name, oid, pg_get_expr(relpartbound, 0), (select xmin::text from pg_type where oid = reltype),
-            (select string_agg(xmin::text, ' ' order by attnum) from pg_attribute where attrelid = r.oid and attnum > 0)"""
+        """What a proof is about: the tables of both sides, and their entries in the publication."""
         published = self.writer.column(
             f"select r.oid from pg_publication_rel r join pg_publication p on p.oid = prpubid where pubname = '{NAME}' order by 1")
-        tables = [side.relations("relkind = 'r'", versions) for side in (self.source, self.cluster)]
-        return hashlib.sha256(json.dumps([tables, published]).encode()).hexdigest()
+        return hashlib.sha256(json.dumps([self.source.tables_digest(), self.cluster.tables_digest(), published]).encode()).hexdigest()
 
     def schema_changes(self) -> list[str]:
         """How the writer's tables differ from the follower's. Logical replication does not carry DDL."""

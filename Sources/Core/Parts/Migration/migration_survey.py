@@ -39,8 +39,12 @@ def survey_start(migration: Migration) -> dict[str, Any]:
     carried, omitted = schemas.settings()
     owner = source.value("select pg_get_userbyid(datdba) from pg_database where datname = current_database()")
     tables = len(source.relations("relkind in ('r', 'p')", with_excluded=True))
+    closed = [f"PRIVILEGES ON DATABASE: {privilege} for public only in the source" for privilege in ("CONNECT", "CREATE", "TEMPORARY")
+              if [side.value("select has_database_privilege('public', current_database(), %s)", privilege) for side in (source, cluster)]
+              == [True, False] and "PRIVILEGES ON DATABASE" not in schemas.accepted]
     return dict(
-        roleDifferences=list(schemas.role_differences(is_loaded=False).values()),
+        roleDifferences=[*schemas.role_differences(is_loaded=False).values(), *closed],
+        unvalidatedDomains=source.column("select distinct contypid::regtype::text from pg_constraint where contypid <> 0 and not convalidated"),
         copiedSettings=sorted({setting_key(*key) for key in carried} - schemas.accepted), omittedSettings=omitted + server_settings(migration),
         newOwner=None if schemas.targets.get(owner) == schemas.owner else schemas.owner,
         attachments=attachments(migration), newlyPublic=newly_public(migration), pathDependent=path_dependent(migration),
@@ -82,7 +86,10 @@ def survey_source(migration: Migration) -> dict[str, Any]:
         canSubscribe=admin.is_superuser or has_role(admin, "pg_create_subscription") or has_role(admin, "rds_superuser"),
         hasMigration=source.value(f"select to_regnamespace('{NAME}') is not null"),
         tables=len(sizes), bytes=sum(row[0] or 0 for row in sizes),
-        notOwned=source.names("relkind in ('r', 'p', 'S') and not pg_has_role(relowner, 'usage')"),
+        # pg_dump also locks the tables whose rows are excluded.
+        notOwned=sorted({*source.names("relkind in ('r', 'p', 'S') and not pg_has_role(relowner, 'usage')"), *(name for name, in source.relations(
+            "relkind = 'r' and not (has_table_privilege(r.oid, 'select') and has_schema_privilege(relnamespace, 'usage'))", with_excluded=True))}),
+        replicaTriggers=source.names(f"exists (select from pg_trigger where tgrelid = r.oid and tgname <> '{NAME}' and tgenabled in ('A', 'R'))"),
         keyless=list(source.keyless()), incomparable=incomparable(source),
         rowSecurity=source.names("relkind = 'r' and row_security_active(r.oid)"),
         unlogged=source.names("relkind = 'r' and relpersistence = 'u'"),
@@ -199,6 +206,8 @@ def survey_replication(migration: Migration) -> dict[str, Any]:
     except Failure as error:
         # This must stop a cutover, but neither a rollback nor `finish`.
         differences = [f"the definitions could not be compared: {reason(error)}"]
+    if writer is migration.cluster and migration.state.get("provenTables") not in (None, writer.tables_digest()):
+        differences.append("a table of the cluster was altered, so its rows may differ until migrate verify has compared them")
     return dict(
         isSettled=is_settled(migration), isFenced=writer.fence == CLOSED and not is_reclaimed, isReclaimed=is_reclaimed,
         slot=None if is_reclaimed else slot_state(writer), schemaChanges=changes, differences=differences, unfollowed=migration.unfollowed(),

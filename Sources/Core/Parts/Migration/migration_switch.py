@@ -44,7 +44,7 @@ def await_last_change(migration: Migration) -> None:
 def prove(migration: Migration) -> None:
     """Compares all tables at one common moment, and then everything else, and records the result."""
     migration.save(proof=None)
-    timeline, schema = migration.timeline, migration.schema_digest()
+    timeline, schema, tables = migration.timeline, migration.schema_digest(), migration.cluster.tables_digest()
     snapshots = [Snapshot(migration.writer), Snapshot(migration.follower)]
     sides = [snapshot.side for snapshot in snapshots]
     catch_up(migration)
@@ -69,7 +69,7 @@ def prove(migration: Migration) -> None:
             problems[table] = f"has {old[table][0]} rows in the {sides[0].name} and {new[table][0]} in the {sides[1].name}"
         elif old[table] != new[table]:
             problems[table] = "has the same number of rows on both sides, but their values differ"
-    migration.save(proof=dict(
+    migration.save(provenTables=tables, proof=dict(
         id=secrets.token_hex(8), timeline=timeline, schema=schema, finishedAt=int(time.time()), tables=len(written),
         rows=sum(count for count, _ in old.values()), differing=list(problems),
         problems=[f"the table {table} {problem}" for table, problem in problems.items()] or compare(migration)))
@@ -122,18 +122,21 @@ def prepare_switch(migration: Migration) -> None:
         if not writer.value(f"select to_regproc('{NAME}.take_over')"):
             with writer.transaction():
                 install(writer)
+        add_triggers(writer)
         require_equal(compare(migration) + broken_references(migration))
     catch_up(migration)
 
 
-def copy_sequences(writer: Side, follower: Side) -> None:
+def copy_sequences(writer: Side, follower: Side, *, only_forward: bool = False) -> None:
     names = sorted(set(writer.names("relkind = 'S'")) & set(follower.names("relkind = 'S'")))
     # A longer UNION would exceed the parser's stack.
     for chunk in (names[start:start + 500] for start in range(0, len(names), 500)):
         rows = writer.rows(" union all ".join(
             f"select {index}, last_value, is_called from {name}" for index, name in enumerate(chunk)))
         follower.run(
-            "select setval(n::regclass, v, c) from unnest(%s::text[], %s::bigint[], %s::boolean[]) s(n, v, c)",
+            "select setval(n::regclass, v, c) from unnest(%s::text[], %s::bigint[], %s::boolean[]) s(n, v, c)"
+            + only_forward * """ join pg_sequence on seqrelid = n::regclass
+                where coalesce(sign(seqincrement::numeric) * (v::numeric - pg_sequence_last_value(seqrelid)) > 0, c)""",
             [chunk[row[0]] for row in rows], [row[1] for row in rows], [row[2] for row in rows])
 
 
@@ -208,10 +211,15 @@ def abandon(migration: Migration) -> None:
     if migration.writer is not cluster:
         return settle(migration)
     add_triggers(cluster)
+    if migration.source.fence != RECLAIMED:
+        # After a failover, the source can have rows that the cluster has lost.
+        with migration.source.transaction():
+            install(migration.source)
+        migration.source.run(f"set local statement_timeout = '1h'; select {NAME}.advance_sequences()")
     with writes_stopped(cluster) as gate:
         # The source may have received some of the cluster's rows. If it has taken over, its sequences are in use.
         if migration.source.fence != RECLAIMED:
-            copy_sequences(cluster, migration.source)
+            copy_sequences(cluster, migration.source, only_forward=True)
         gate.set_fence(CLOSED)
     commit(migration, "source")
     settle(migration)

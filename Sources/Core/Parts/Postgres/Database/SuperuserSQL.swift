@@ -38,6 +38,21 @@ enum SuperuserSQL {
                 + ", so Matriarch does not use the schema. Rename it and try again")
     }
 
+    /// Runs one read-only query in a member's container.
+    static func question<Answer>(
+        _ query: String, database: String, in container: String, on node: NodeName,
+        read: @escaping @Sendable ([UInt8]) throws -> Answer
+    ) -> Question<Answer> {
+        Question(on: node, within: .seconds(30), read: read) {
+            """
+            exec docker exec -e PGOPTIONS='\(Command.ownNames) --role=none --statement_timeout=20s --jit=off' \
+            \(try ShellWord.quote(container)) psql -X -q -w -A -t -U postgres \
+            -d \(DatabaseText.address(database)) -c \(try ShellWord.quote(query))
+
+            """
+        }
+    }
+
     /// A statement that raises `message` if the condition is true.
     static func fail(if condition: String, _ message: String) -> String {
         let body =

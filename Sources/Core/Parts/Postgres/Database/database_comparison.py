@@ -32,6 +32,20 @@ class Entry:
         return f"{self.kind} {self.name}" if self.schema == "-" else f"{self.kind} {self.schema}.{self.name}"
 
 
+def unquoted(name: str) -> str:
+    """The name without the quotes around lowercase words, which each version needs for other keywords."""
+    return re.sub(r'(?:"[^"]*")+', lambda word: word[0][1:-1] if re.fullmatch('"[a-z_]+"', word[0]) else word[0], name)
+
+
+def outline(definition: str) -> str:
+    """Ignores how PostgreSQL prints an expression: which names it qualifies, and where it puts casts and parentheses.
+
+    This also hides the order of the words in a line, so it is only for cases in which no exact comparison is possible.
+    """
+    text = re.sub(r'("[^"]*"|\b[a-z_]\w*)\.| AS "\?column\?"', "", definition)
+    return "\n".join(" ".join(sorted(set(re.findall(r"'[^']*'|\w+|[-+*/<>=~!|&]+", line)))) for line in text.split("\n"))
+
+
 def entries(dump: str) -> list[Entry]:
     """Splits a plain schema dump. Each entry can run without the settings of the entries before it."""
     found: list[Entry] = []
@@ -40,7 +54,7 @@ def entries(dump: str) -> list[Entry]:
     for is_statement, text in pieces(re.findall(r"[^\n]*\n", dump)):
         if not is_statement:
             if header := HEADER.fullmatch(text):
-                found.append(Entry(header[1], header[2], header[3]))
+                found.append(Entry(unquoted(header[1]), header[2], header[3]))
         elif text.startswith("SET default_table_access_method"):
             method = text
         elif found:

@@ -124,13 +124,6 @@ extension Observer {
         guard observed.needsCatalog(for: desired) else { return nil }
         let catalog = desired.postgres.catalog
         let databases = catalog.sharedDatabases.union(catalog.databases.keys).sorted()
-        for (node, shown) in observed.nodes.compactMapValues(\.value) {
-            let leader = members(on: node, shown).first {
-                $0.service == observed.leader?.service && $0.state == .running
-            }
-            guard let leader else { continue }
-            return await nodes.ask(ObservedCatalog.question(databases, in: leader.id, on: node))
-        }
-        return .unreachable("there is no leader")
+        return await askLeader(observed) { ObservedCatalog.question(databases, in: $0, on: $1) }
     }
 }

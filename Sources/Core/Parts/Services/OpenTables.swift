@@ -1,0 +1,32 @@
+/// What anybody with Supabase's public API key can use without row security.
+struct OpenTables: Decodable {
+    var tables: [String]
+    /// These cannot have row security, so they may be public on purpose.
+    var views: [String]
+
+    static let check = Trial(
+        code: .checkRowSecurity, name: "row security protects the API's tables")
+
+    var result: Promise {
+        Promise(
+            code: Self.check.code, Self.check.name, tables.isEmpty ? .holds : .broken,
+            "anon can use \(tables.isEmpty ? "no table" : tables.shortList) without row security"
+                + (views.isEmpty ? "" : ", and can read the views \(views.shortList)"),
+            remedy:
+                "run ALTER TABLE … ENABLE ROW LEVEL SECURITY, or REVOKE ALL ON … FROM anon, authenticated"
+        )
+    }
+}
+
+extension Look {
+    var rowSecurityTrials: [Trial: Question<Promise>] {
+        guard topology.desired.hasSupabase,
+            let place = health.leader.flatMap({ membersThatRun[$0] })
+        else { return [:] }
+        let question = SuperuserSQL.question(
+            String(decoding: PackageResources.open_tables_sql, as: UTF8.self),
+            database: topology.desired.postgres.database, in: place.container, on: place.node
+        ) { try OpenTables(json: $0, asked: "the privileges of anon").result }
+        return [OpenTables.check: question]
+    }
+}
