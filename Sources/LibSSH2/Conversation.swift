@@ -24,10 +24,13 @@ package struct TerminalSize: Equatable, Sendable {
 package struct Streams: Sendable {
     /// `nil`: the program has no input.
     package var input: Int32?
-    package var output: Int32
+    /// `nil`, also for `errors`: the answer has the last 16 KiB.
+    package var output: Int32?
     /// With a terminal, errors are a part of the output.
-    package var errors: Int32
-    package init(input: Int32? = 0, output: Int32 = 1, errors: Int32 = 2) {
+    package var errors: Int32?
+    /// Gets the size of the output so far, at most every five seconds.
+    package var progress: (@Sendable (Int64) -> Void)?
+    package init(input: Int32? = 0, output: Int32? = 1, errors: Int32? = 2) {
         self.input = input
         self.output = output
         self.errors = errors
@@ -58,7 +61,8 @@ extension SSHConnection {
         let (opening, channel) = AsyncStream<Void>.makeStream()
         async let input: Void = feed(main, from: streams.input, after: opening)
         let begin = OwnBeginning(after: mark, within: limits.beforeCommand)
-        async let output = deliver(main.near, to: streams.output, from: begin, for: main.far)
+        async let output = deliver(
+            main.near, to: streams.output, from: begin, for: main.far, progress: streams.progress)
         async let complaints = deliver(errors.near, to: streams.errors, from: begin, for: main.far)
         let result: Result<CommandAnswer, ExecutionFailure>
         do throws(ExecutionFailure) {
@@ -103,9 +107,12 @@ extension SSHConnection {
     }
 
     private func deliver(
-        _ near: Descriptor, to output: Int32, from begin: OwnBeginning, for program: Descriptor
+        _ near: Descriptor, to output: Int32?, from begin: OwnBeginning, for program: Descriptor,
+        progress: (@Sendable (Int64) -> Void)? = nil
     ) async -> Delivery {
-        let delivery = await BlockingWork.shared.run { Delivery(of: near, to: output, from: begin) }
+        let delivery = await BlockingWork.shared.run {
+            Delivery(of: near, to: output, from: begin, progress: progress)
+        }
         if let failure = delivery.failure { end(program, failure) }
         return delivery
     }
@@ -119,13 +126,17 @@ extension SSHConnection {
 
 /// What became of a program's output.
 private struct Delivery: Sendable {
-    /// What came instead of the mark.
+    /// What came instead of the mark, or the end of an output that has no descriptor.
     private(set) var early: [UInt8] = []
     private(set) var hasBegun: Bool
     private(set) var failure: SSHError?
 
     /// Writes all that is the program's own, until the other end hangs up.
-    init(of near: Descriptor, to output: Int32, from begin: OwnBeginning) {
+    init(
+        of near: Descriptor, to output: Int32?, from begin: OwnBeginning,
+        progress: ((Int64) -> Void)?
+    ) {
+        var (total, reported): (Int64, _) = (0, ContinuousClock.now)
         var begin = begin
         hasBegun = begin.index != nil
         var bytes: [UInt8] = []
@@ -149,7 +160,16 @@ private struct Delivery: Sendable {
                     failure = .tooMuchOutput(limit: begin.limit)
                 }
             }
-            write(bytes, to: output)
+            if let output {
+                write(bytes, to: output)
+            } else if hasBegun {
+                early = Array((early + bytes).suffix(16 << 10))
+            }
+            total += Int64(bytes.count)
+            if let progress, reported.duration(to: .now) > .seconds(5) {
+                reported = .now
+                progress(total)
+            }
             bytes.removeAll(keepingCapacity: true)
         }
     }

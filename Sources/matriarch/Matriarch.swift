@@ -72,7 +72,7 @@ struct Matriarch: AsyncParsableCommand {
                 subcommands: [
                     PsqlCommand.self, RunCommand.self, SwitchoverCommand.self, RestartCommand.self,
                     MaintainCommand.self, PauseCommand.self, ResumeCommand.self, StopCommand.self,
-                    StartCommand.self, RenewCommand.self, UpgradeCommand.self,
+                    StartCommand.self, RenewCommand.self, UpgradeCommand.self, ImageCommand.self,
                 ]),
             CommandGroup(
                 name: "Troubleshooting",

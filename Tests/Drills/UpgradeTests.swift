@@ -21,7 +21,7 @@ extension LabTests {
                 for node in Lab.servers { try Lab.ssh(node, "mkdir -p /opt/data /opt/wal") }
                 return try manifest.replacing(
                     "  database: crm\n",
-                    "  version: \(Self.old)\n  dataPath: /opt/data\n  walPath: /opt/wal\n  database: crm\n"
+                    "  environment: { TZ: Europe/Berlin }\n  version: \(Self.old)\n  dataPath: /opt/data\n  walPath: /opt/wal\n  database: crm\n"
                 )
             }
             guard isNew else { return manifest }
@@ -109,12 +109,23 @@ extension LabTests {
 
             let load = try Pgbench()
             defer { load.cancel() }
-            try page.type(
+            let settings =
+                "select name, setting from pg_settings where source <> 'default' and name ~* 'zone|lc_|style|mem'"
+            let before = try sql(settings)
+            let applied = try page.type(
                 "matriarch apply cluster.yaml --accept major-upgrade,single-copy",
                 ["major-upgrade,single-copy": Self.consent])
             try load.finish("upgrade from \(Self.old) to \(Self.new)")
+            #expect(
+                !applied.contains("[upgrade-differences]")
+                    && !applied.contains("[extensions-outdated]"), "\(applied)")
+            #expect(try DefaultCluster.sql(settings, port: 5000).output == before + "\n")
+            let report = try Lab.ssh(
+                try Lab.node(of: Lab.leader()), "cat /opt/lab/state/upgrade-report.json")
+            #expect(report.contains(#""problems": []"#))
             try Matriarch.expectNoChanges(manifest)
             try expectIntactData(of: Self.new)
+            try expectCronJobRuns(manifest)
 
             try sql("create table after_upgrade ()")
             try page.type("matriarch upgrade cluster.yaml --undo --accept data-loss")
@@ -124,7 +135,7 @@ extension LabTests {
             for node in Lab.servers {
                 #expect(try Lab.ssh(node, "find /opt/data /opt/wal -name '*.aside-*'") == "")
             }
-            #expect(page.untyped == [])
+            #expect(page.untyped.allSatisfy { $0.contains("image build") })
             try DefaultCluster.apply(
                 try manifest.replacing("version: \(Self.new)", "version: \(Self.old)"))
         }
@@ -175,7 +186,7 @@ extension LabTests {
         func kills() throws {
             let manifest = try upgraded(try cluster())
             let moments: [(step: String, delay: Double)] = [
-                ("check that", 0), ("create before the upgrade", 1),
+                ("check the image", 0), ("create before the upgrade", 1),
                 ("run pg_upgrade --check", 2), ("record that the upgrade has begun", 0),
                 ("upgrade to PostgreSQL", 0), ("upgrade to PostgreSQL", 6),
                 ("set its data aside", 0.3), ("collect planner statistics", 0.5),
@@ -216,30 +227,68 @@ extension LabTests {
             try expectIntactData(of: Self.old)
         }
 
-        @Test(
-            "an image that is built from examples/image rolls out under any name, and adds an extension"
-        )
-        func derivedImage() throws {
-            let manifest = try cluster()
-            let running = try #require(
-                manifest.text.firstMatch(of: #/ghcr.io/zalando/spilo(-1\d):(\S+)/#))
-            let base = "matriarch-lab/spilo\(running.1 == "-18" ? "-18" : ""):\(running.2)"
-            let built = try Child(
-                "sh",
+        /// The documented job connected over TCP, where it needs a password.
+        private func expectCronJobRuns(_ manifest: Manifest) throws {
+            let page = try Page("extensions", for: manifest)
+            try page.type(
+                try #require(page.commands.first { $0.contains("cron.schedule") }),
                 [
-                    "-ec",
-                    "docker build -q --build-arg BASE=\(base) --build-arg EXTENSIONS=hypopg -t matriarch-lab/derived:1"
-                        + " examples/image; LAB_TEMPORARY=\(Repository.state.path) /usr/bin/python3 Tests/Lab/lib/publish.py"
-                        + " 172.30.0.5 example/database:1=matriarch-lab/derived:1",
-                ]
-            ).wait()
-            try #require(built.status == 0, "\(built.text)")
-            try DefaultCluster.withWriters("rollout of a derived image") {
-                try DefaultCluster.apply(
-                    try manifest.replacing(String(running.0), "ghcr.io/example/database:1")
-                        .replacing("extensions: [citext]", "extensions: [citext, hypopg]"))
+                    "0 3 * * *": "1 seconds", "VACUUM items": "CREATE TABLE by_cron ()",
+                    "'shop'": "'crm'",
+                ])
+            try Lab.until("the job has run", within: 90) {
+                try sql("select to_regclass('by_cron')") != ""
             }
-            #expect(try sql("select count(*) from pg_extension where extname = 'hypopg'") == "1")
+        }
+
+        @Test(
+            "a built image rolls out and reaches a new server, and an image without its library is refused"
+        )
+        func builtImage() throws {
+            let manifest = try cluster()
+            let base = String(try #require(manifest.text.firstMatch(of: #/ghcr.io/zalando/\S+/#)).0)
+            let failed = try Matriarch.run(
+                "image", "build", try manifest.write(), "--extension", "absent")
+            #expect(
+                failed.status == 1 && failed.errors.contains("Unable to locate package"),
+                "\(failed.text)")
+            let printed = try DefaultCluster.command("image build", "--extension", "hypopg")
+            print("measured: \(printed.text)")
+            let image = String(try #require(printed.output.firstMatch(of: #/image: (\S+)/#)).1)
+            for node in Lab.servers {
+                #expect(
+                    try Lab.ssh(node, "docker images --format '{{.Repository}}:{{.Tag}}'").contains(
+                        image))
+            }
+            let built = try manifest.replacing(base, image).replacing(
+                "extensions: [citext]", "extensions: [citext, hypopg]")
+            try DefaultCluster.withWriters("rollout of a built image") {
+                try DefaultCluster.apply(built)
+            }
+
+            let containers = try Lab.servers.map { try Lab.ssh($0, "docker ps -q") }
+            let refused = try Matriarch.run(
+                "apply", try built.replacing(image, base).write(), "--yes")
+            #expect(
+                refused.status == 4 && refused.text.contains("lacks the library $libdir/hypopg"),
+                "\(refused.text)")
+            #expect(try Lab.servers.map { try Lab.ssh($0, "docker ps -q") } == containers)
+
+            try Lab.lab("up", "one")
+            try Lab.lab("reset", "one")
+            defer {
+                _ = try? Lab.lab("down", "one")
+                _ = try? Lab.lab("fault", "start", "node-3")
+            }
+            try Lab.ssh("hil-1", "mkdir -p /opt/data /opt/wal")
+            try Lab.lab("fault", "kill", "node-3")
+            try Lab.until("Patroni no longer lists the dead server's member") {
+                try Lab.isHealthy(members: 2)
+            }
+            try DefaultCluster.apply(
+                try built.replacing("etcd-3: { node: node-3 }", "etcd-4: { node: hil-1 }")
+                    .replacing("node-3", "hil-1").replacing("172.30.0.13", "172.30.0.20"))
+            #expect(try Lab.ssh("hil-1", "docker ps --format '{{.Image}}'").contains(image))
         }
     }
 }

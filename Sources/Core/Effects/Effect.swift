@@ -2,12 +2,21 @@
 package enum Effect: Hashable, Sendable {
     case command(Command, on: NodeName)
     case request(WebRequest, Action.PatroniVerb, limit: Duration)
+    case transfer(Transfer)
 
     static func command(
         _ summary: String, _ script: String, limit: Duration, on node: NodeName
     ) -> Effect {
         .command(Command(summary, preluded: script, limit: limit), on: node)
     }
+}
+
+/// A command whose input is what a read-only script prints on another node, however large that is.
+package struct Transfer: Hashable, Sendable {
+    package var output: Script
+    package var source: NodeName
+    package var command: Command
+    package var node: NodeName
 }
 
 /// Why an action has no effects at this moment: a fact that it is built from is missing.

@@ -14,6 +14,17 @@ extension NodeReader {
 /// Changes a node.
 package protocol NodeShell: NodeReader {
     func perform(_ command: Command, on node: NodeName) async throws(NoAnswer) -> CommandResult
+    /// - Parameter progress: gets the number of bytes so far, every few seconds.
+    func perform(_ transfer: Transfer, progress: @escaping @Sendable (ByteCount) -> Void)
+        async throws(NoAnswer) -> CommandResult
+}
+
+extension NodeShell {
+    package func perform(_: Transfer, progress _: @escaping @Sendable (ByteCount) -> Void)
+        async throws(NoAnswer) -> CommandResult
+    {
+        throw .unreachable("this connection cannot carry data between servers")
+    }
 }
 
 /// Keeps a command running on a node for as long as it is wanted: a lock that a crash frees (S7).

@@ -86,7 +86,9 @@ package struct Engine: Sendable {
         switch report.outcome {
         case .completed, .nothingToDo:
             // What a new image brings is for the databases to say.
-            let isRenewed = current.changesPostgresImage
+            let isRenewed =
+                current.changesPostgresImage
+                || current.plan.steps.contains { $0.action.task is UpgradeLeader }
             func look() async throws(Refusal) -> Look {
                 try await session.afterwards.lookAtRest(withExtensions: isRenewed) {
                     user.tell(.settling($0))

@@ -31,6 +31,15 @@ struct JobShell: Sendable {
         try await outcome(of: command, on: node).get()
     }
 
+    func perform(_ transfer: Transfer, progress: @escaping @Sendable (ByteCount) -> Void)
+        async throws
+    {
+        let result = try await shell.perform(transfer, progress: progress)
+        guard result.succeeded else {
+            throw ProcedureRefusal.failure(look.observed.redactor().redact(result.complaint))
+        }
+    }
+
     /// For a job that interprets a failure itself.
     func result(of command: Command, on node: NodeName) async throws(NoAnswer) -> CommandResult {
         try await shell.perform(command, on: node)

@@ -24,13 +24,20 @@ struct Performer: Sendable {
     private func perform(_ effect: Effect) async -> ActOutcome {
         switch effect {
         case .command(let command, let node): await perform(command, on: node)
+        case .transfer(let transfer):
+            await perform(transfer.command, on: transfer.node, as: transfer)
         case .request(let request, let call, let limit): await perform(request, call, limit)
         }
     }
 
-    private func perform(_ command: Command, on node: NodeName) async -> ActOutcome {
+    private func perform(_ command: Command, on node: NodeName, as transfer: Transfer? = nil) async
+        -> ActOutcome
+    {
         do throws(NoAnswer) {
-            let result = try await shell.perform(command, on: node)
+            let result =
+                if let transfer { try await shell.perform(transfer) { _ in } } else {
+                    try await shell.perform(command, on: node)
+                }
             if result.succeeded { return .succeeded }
             let advice =
                 command.summary.hasPrefix(Command.pulling)

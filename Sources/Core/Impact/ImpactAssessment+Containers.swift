@@ -21,7 +21,10 @@ extension ImpactAssessment {
             return memberSettings(from: live, to: spec) + widerLogins(for: role)
         case .recreate:
             guard let live, let spec else { return [.unknown("\(address)")] }
+            let isNewImage =
+                if case .postgres(let name) = role { draft.changesImage(of: name) } else { false }
             return impacts(replacing: live, with: spec) + widerLogins(for: role)
+                + (isNewImage ? ExtensionUpdates(draft).impacts : [])
         case .remove(_, let volume):
             // The volume of a member that etcd has removed holds nothing that could be used again.
             if case .etcd = role { return [] }

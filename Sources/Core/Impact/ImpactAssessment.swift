@@ -65,7 +65,7 @@ final class ImpactAssessment {
         case is any PreflightCheck, is CheckOldKeys, is Checkpoint, is MakeBackup,
             is BackUpWithNewKey, is SaveEtcd, is SaveLogins, is LetGo, is BeginMaintenance,
             is RecordMigration, is RecordRestore, is RecordKeptData, is RecordUpgrade,
-            is ForgetDatabase,
+            is ForgetDatabase, is CopyImage,
             is SetUpServer:
             []
         // These steps change only what the cluster's own components use.

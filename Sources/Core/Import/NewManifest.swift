@@ -42,6 +42,9 @@ package struct NewManifest: Sendable {
             .filter { $0.severity == .error }.map(\.message)
         guard wrong.isEmpty else { throw NotEmpty(problems: wrong) }
         (notes, lacksDocker) = (draft.notes, draft.lacksDocker)
+        notes.append(
+            "Spilo's PostgreSQL lacks recent security fixes. For a current one, run matriarch image build"
+        )
     }
 
     /// Why no new cluster can be there: a sentence each.

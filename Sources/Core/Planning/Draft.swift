@@ -144,14 +144,10 @@ package final class Draft {
         }
         if holds.contains(where: { $0.lastResort != nil }) { hazards.insert(.endSessions) }
         if !holds.isEmpty { after += checkpoint(before: action, after: after) }
-        if let comparison = collation.comparison(before: action) {
-            if situation.accepted.contains(.collation) {
-                hazards.insert(.collation)
-            } else {
-                after.append(compare(comparison))
-            }
-        }
-        after += [checkImageUser(before: action), checkStore(before: action)].compactMap(\.self)
+        let comparison = collation.comparison(before: action)
+        if comparison != nil, situation.accepted.contains(.collation) { hazards.insert(.collation) }
+        after += [checkImage(before: action, comparison), checkStore(before: action)].compactMap(
+            \.self)
         let origin = origin(after)
         origins[id] = origin
         var step = Step(
@@ -193,8 +189,9 @@ package final class Draft {
     /// Members that are recreated by the steps so far.
     var recreated: Set<MemberName> { members { $0 == .recreate } }
     /// Whether the steps so far recreate a member with another image.
-    var changesPostgresImage: Bool {
-        recreated.contains { standings[$0]?.changes.contains { $0.field == .image } == true }
+    var changesPostgresImage: Bool { recreated.contains(where: changesImage) }
+    func changesImage(of member: MemberName) -> Bool {
+        standings[member]?.changes.contains { $0.field == .image } == true
     }
     /// Members that are created by the steps so far.
     var new: Set<MemberName> { members { $0 == .create } }

@@ -52,6 +52,9 @@ extension Look {
         {
             questions.insert(.activityOf(leader))
         }
+        if let leader, withCosts, changesPostgresImage {
+            questions.formUnion([.activityOf(leader), .extensions])
+        }
         return questions
     }
 

@@ -18,8 +18,9 @@ extension ProblemCode {
             are updated.
             """,
         remedy: """
-            Run the `ALTER EXTENSION … UPDATE` statements from the note in that database at a convenient time \
-            (docs/changes.md).
+            Run `ALTER EXTENSION … UPDATE` in each database, for TimescaleDB as the first statement of `psql \
+            -X`. pg_repack, pgAudit and pg_stat_kcache have no update scripts, so drop them and create them \
+            again.
             """)
 
     static let md5Passwords = Self(
@@ -42,5 +43,17 @@ extension ProblemCode {
         remedy: """
             Use an image that includes `safeupdate`. To accept the risk instead, set `allowUnfilteredWrites: true` \
             under `supabase.rest` (docs/supabase.md).
+            """)
+
+    static let extensionsUpdated = Self(
+        "extensions-updated", "Spilo updates some extensions by itself",
+        cause: """
+            At every promotion, Spilo updates TimescaleDB, PostGIS, pg_cron, set_user and pg_auth_mon to the \
+            versions in its image. Extensions cannot be downgraded, so `apply` then refuses an image with older \
+            versions.
+            """,
+        remedy: """
+            Try the image on a copy first. To see its versions, apply with `--no-write-pause`, and query \
+            `pg_available_extensions` on a replica.
             """)
 }

@@ -4,6 +4,7 @@ extension ProblemCode {
         codes: [
             .upgradeBlocked, .upgradeExtensions, .upgradeDiskSpace, .upgradeNotChecked,
             .upgradeNotRehearsed, .upgradeDuration, .upgradeSideEffects, .upgradeUndo,
+            .upgradeDifferences, .builtImageMissing,
         ])
 
     static let upgradeBlocked = Self(
@@ -84,5 +85,27 @@ extension ProblemCode {
             """,
         remedy: """
             If no member has the data, restore a backup from before the upgrade (docs/upgrades.md).
+            """)
+
+    static let upgradeDifferences = Self(
+        "upgrade-differences", "The upgrade has changed more than the version",
+        cause: """
+            A setting, definition, privilege or role differs from just before the upgrade, or an extension could \
+            not be updated. DDL that applications ran during the upgrade is reported too. Plans show this note \
+            for a day.
+            """,
+        remedy: """
+            Check each item. Declare a lost setting under `postgres.configuration`, and apply.
+            """)
+
+    static let builtImageMissing = Self(
+        "built-image-missing", "No server has the image that was built",
+        cause: """
+            `matriarch image build` keeps its images only on the cluster's servers, and no reachable server has \
+            this one.
+            """,
+        remedy: """
+            Make a server that has the image reachable. Otherwise run the command in the manifest's comment on \
+            `postgres.image`, and declare the new image.
             """)
 }

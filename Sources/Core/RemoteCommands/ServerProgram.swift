@@ -12,11 +12,17 @@ struct ServerProgram {
 
     /// The program, preceded by one quoted assignment for each parameter. Secrets belong on standard input instead.
     func text(with parameters: KeyValuePairs<String, any CustomStringConvertible>) -> String {
+        Self.assignments(parameters) + code
+    }
+
+    static func assignments(_ parameters: KeyValuePairs<String, any CustomStringConvertible>)
+        -> String
+    {
         parameters.map { name, value in
             guard let word = try? ShellWord.quote(value.description) else {
                 return "echo 'the parameter \(name) contains a NUL byte' >&2; exit 64\n"
             }
             return "\(name)=\(word)\n"
-        }.joined() + code
+        }.joined()
     }
 }

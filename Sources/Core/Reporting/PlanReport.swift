@@ -105,8 +105,11 @@ package struct PlanReport: Sendable {
     var pause: String? {
         let isHeld = json.items("steps").flatMap { $0.items("holds") }
             .contains { $0.text("text") == Hold.ofClients }
+        let endsSessions = json.items("steps").flatMap { $0.items("impacts") }
+            .contains { $0.text("text").hasSuffix(ExtensionUpdates.endsSessions) }
         let held =
-            isHeld ? " Clients of the pooler wait, and their transactions are not interrupted." : ""
+            isHeld && !endsSessions
+            ? " Clients of the pooler wait, and their transactions are not interrupted." : ""
         if outline.hazards.contains(.majorUpgrade) {
             return "Writes pause while the leader is upgraded; the notes say for how long." + held
         }

@@ -23,7 +23,12 @@ extension ClusterStatus {
             ("etcd", isAsked ? etcd.words : "not checked, because it requires authentication")
         ]
         if let postgres, postgres.made != nil || postgres.isOver {
-            facts.append(("postgres", postgres.words))
+            facts.append(("postgres", postgres.advice))
+        }
+        if let outdated = health.leading?.activity?.outdated, !outdated.isEmpty {
+            let names = outdated.map { "\($0.name) \($0.old) → \($0.new) in \($0.database)" }
+            facts.append(
+                ("outdated", "\(names.abridged); see matriarch explain extensions-outdated"))
         }
         facts += waysIn.map { ($0.service, $0.words) }
         facts += look.topology.desired.components.all.compactMap { part in

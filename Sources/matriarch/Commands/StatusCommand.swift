@@ -106,7 +106,9 @@ struct StatusCommand: AsyncParsableCommand {
         _ desired: Desired, _ session: ReadingSession, isDetailed: Bool, _ style: Style
     ) async throws -> Found {
         let look = try await session.look(
-            at: desired, asking: isDetailed ? [.applies, .roundTrips] : [.applies], withCosts: false
+            at: desired,
+            asking: isDetailed ? [.applies, .extensions, .roundTrips] : [.applies, .extensions],
+            withCosts: false
         )
         let servers = isDetailed ? await session.use(look) : [:]
         return Found(

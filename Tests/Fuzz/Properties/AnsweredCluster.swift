@@ -89,6 +89,7 @@ enum AnsweredCluster {
             for effect in (try? source.effects(of: action, seeing: observed)) ?? [] {
                 switch effect {
                 case .command(let command, _): _ = command.script.limit.components
+                case .transfer: break
                 case .request(_, _, let limit): _ = limit.components
                 }
             }

@@ -163,7 +163,7 @@ server_create() {
         --label "$PREFIX=server" --label "$PREFIX.images=$(hash_of . "$IMAGE_SOURCE")" \
         $init --cgroupns private $ISOLATION $mounts \
         --network "$(network_of "$server")" --ip "$(address_of "$server")" "${hosts[@]}" \
-        --env "LAB_POOL=$(pool_of "$server")" --env "LAB_REGISTRY=$registry" \
+        --env "LAB_POOL=$(pool_of "$server")" --env "LAB_REGISTRY=$registry" --env "LAB_CONTAINERD=${MATRIARCH_LAB_CONTAINERD:-}" \
         "$(image_of "$server")" >/dev/null
 }
 

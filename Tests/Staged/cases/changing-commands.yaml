@@ -37,6 +37,7 @@ run: |
   locks  asks     refuses  asks     destroy OPTIONS
   locks  refuses  asks     refuses  backup load OPTIONS shop.dump --clean
   free   refuses  free     refuses  backup load OPTIONS shop.dump
+  free   free     free     free     image build OPTIONS
   free   free     free     free     verify cluster.yaml --write'
 exit: 0
 ---

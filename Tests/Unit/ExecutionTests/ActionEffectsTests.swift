@@ -75,6 +75,7 @@ struct ActionEffectsTests {
         try Self.effects().effects(of: action, seeing: observed).map {
             switch $0 {
             case .command(let command, let node): "\(command.summary) on \(node)"
+            case .transfer(let transfer): transfer.command.summary
             case .request(let request, _, _): "\(request.method.rawValue) \(request.address.path)"
             }
         }

@@ -54,49 +54,6 @@ struct DatabaseCommandTests {
                 == .sensitive(Secret("ALTER ROLE a PASSWORD 'x';\n-- the end\n")))
     }
 
-    @Test(
-        "an image that sorts text otherwise must fail, and one that does not tell too",
-        arguments: Shell.all)
-    func sorting(shell: Shell) throws {
-        let scratch = try Scratch()
-        // `run --rm --network none --entrypoint sh -e SETTING image -c script`
-        try scratch.program(
-            "docker",
-            """
-            shift 6
-            [ "$3" != spilo:gone ] || { echo "no such image" >&2; exit 125; }
-            export "$2" "GLIBC=${3#*:}"
-            exec sh -c "$5"
-            """)
-        try scratch.program("ldd", "[ $GLIBC = musl ] || echo \"ldd (Ubuntu GLIBC 2) $GLIBC\"")
-        func compare(_ old: String, _ new: String) throws -> Shell.Answer {
-            func order(_ image: String) -> Collation.Order {
-                Collation.Order(
-                    ContainerSpec(
-                        service: "postgres-1", node: "node-1", role: .postgres("postgres-1"),
-                        image: ImageReference("spilo:\(image)")))
-            }
-            let text = try CompareSorting(member: "postgres-1", other: order(new))
-                .script(order(old))
-            return try shell.run(
-                Script(preluded: text, limit: .seconds(60)), path: scratch.path)
-        }
-        #expect(try compare("2.35", "2.35") == Shell.Answer(status: 0, output: "", errors: ""))
-        let other = try compare("2.35", "2.39")
-        #expect(other.status == 74)
-        #expect(other.errors.contains("spilo:2.39 sorts text differently (glibc 2.39"))
-        #expect(other.errors.contains("from postgres-1 (glibc 2.35"))
-        for (old, new) in [("musl", "musl"), ("2.35", "gone"), ("gone", "gone")] {
-            let unknown = try compare(old, new)
-            #expect(unknown.status == 74)
-            #expect(
-                unknown.errors.contains(
-                    "cannot determine the collation library versions of postgres-1 and spilo:\(new)."
-                ))
-        }
-        #expect(try compare("2.35", "gone").errors.hasPrefix("no such image\n"))
-    }
-
     @Test("nothing of SQL that was cut on its way is run", arguments: Shell.all)
     func cut(shell: Shell) throws {
         let scratch = try Scratch()

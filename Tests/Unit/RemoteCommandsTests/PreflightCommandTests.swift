@@ -5,54 +5,6 @@ import Testing
 
 @Suite("Checks before members change", .ownThreads)
 struct PreflightCommandTests {
-    /// An image whose user was 100 passed the plan, and could not read its TLS key.
-    @Test("an image whose user postgres is not 101 must be refused", arguments: Shell.all)
-    func imageUser(shell: Shell) throws {
-        let scratch = try Scratch()
-        // `run --rm --network none --entrypoint sh image -c script`
-        try scratch.program("docker", #"[ "${7#*:}" != none ] && echo "${7#*:}""#)
-        func check(_ tag: String) throws -> Shell.Answer {
-            let task = CheckImageUser(image: ImageReference("spilo:\(tag)"), node: "node-1")
-            return try shell.run(
-                Script(preluded: task.script, limit: .seconds(60)), path: scratch.path)
-        }
-        #expect(try check("101") == Shell.Answer(status: 0, output: "", errors: ""))
-        #expect(
-            try check("100")
-                == Shell.Answer(
-                    status: 74, output: "",
-                    errors:
-                        "the user postgres of spilo:100 has ID 100; expected 101, the only ID that can"
-                        + " read the TLS keys and the backup settings. No member was changed. Use an"
-                        + " image with that ID: see docs/changes.md#the-images-user\n"))
-        #expect(
-            try check("none").errors
-                == "cannot find the user postgres in spilo:none. No member was given this image. Use an"
-                + " image that is derived from Spilo\n")
-    }
-
-    /// Such an image passed the rolling update, and archiving failed after the switchover.
-    @Test("with backups, an image without WAL-G must be refused", arguments: Shell.all)
-    func backupTool(shell: Shell) throws {
-        let scratch = try Scratch()
-        try scratch.program(
-            "docker", #"case $7:$9 in spilo:slim:*wal-g) exit 1 ;; *) echo 101 ;; esac"#)
-        func check(_ tag: String) throws -> Shell.Answer {
-            let task = CheckImageUser(image: ImageReference("spilo:\(tag)"), node: "node-1")
-            return try shell.run(
-                Script(preluded: task.script + task.backupToolCheck, limit: .seconds(60)),
-                path: scratch.path)
-        }
-        #expect(try check("full") == Shell.Answer(status: 0, output: "", errors: ""))
-        #expect(
-            try check("slim")
-                == Shell.Answer(
-                    status: 74, output: "",
-                    errors:
-                        "cannot find wal-g in spilo:slim, so it could not archive WAL. No member was"
-                        + " given this image. Use an image that includes WAL-G\n"))
-    }
-
     @Test(
         "a store is tried with the new lock and CA, and a refusal names its cause",
         arguments: Shell.all)

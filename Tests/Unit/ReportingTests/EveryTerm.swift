@@ -54,10 +54,6 @@ extension Scenario {
                 verb: .cutover,
                 request: MigrationRequest(
                     Migration(source: "old"), in: topology.desired, secrets: Secrets()))),
-        .task(
-            CheckUpgradeImage(
-                image: ImageReference("spilo-18:1"), node: "hil-1", from: 17, to: 18,
-                extensions: ["citext"])),
         .task(UpgradeLeader(step: .prepare, version: 18)),
         .task(UpgradeLeader(step: .cutover, version: 18)),
         .task(UpgradeLeader(step: .analyze, version: 18)),
@@ -91,8 +87,10 @@ extension Scenario {
         Scenario.member(.remove(id: "c", deletingVolume: "v"), "postgres-2"),
         .patroni(.configure(.object(["ttl": .int(30), "x": .null]))),
         .task(PrepareDatabase()), .task(Checkpoint(member: "postgres-1")),
-        .task(CompareSorting(member: "postgres-1", other: sorting)),
-        .task(CheckImageUser(image: image, node: "hil-1")), .task(CheckStore(member: "postgres-1")),
+        .task(CheckImage(image: sorting, node: "hil-1", member: "postgres-1", upgrade: 18)),
+        .task(CheckDatabases(member: "postgres-1")),
+        .task(CopyImage(image: image, source: "hil-2", node: "hil-1")),
+        .task(CheckStore(member: "postgres-1")),
         .task(SaveLogins(member: "postgres-1")),
         .task(MakeBackup()), .task(BackUpWithNewKey()),
         .task(UseOtherSecrets(changes: [SettingChange(key: "tls.ca")])),

@@ -38,6 +38,14 @@ struct LockedWorld: NodeShell, WebClient, NodeHolder {
         }
     }
 
+    /// A transfer needs no share of the lock, because it only adds an image under a name that no other image can have.
+    func perform(_ transfer: Transfer, progress: @escaping @Sendable (ByteCount) -> Void)
+        async throws(NoAnswer) -> CommandResult
+    {
+        try await check(transfer.node)
+        return try await shell.perform(transfer, progress: progress)
+    }
+
     func get(_ url: WebAddress, limit: Duration) async throws(NoAnswer) -> WebAnswer {
         try await web.get(url, limit: limit)
     }

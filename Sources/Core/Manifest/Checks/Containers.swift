@@ -156,6 +156,13 @@ extension Checks {
 
     /// A name that is another image tomorrow: the manifest's text does not change, so nothing rolls out.
     mutating func images() {
+        let version = desired.postgres.version ?? Spilo.image(desired.postgres.image).newestVersion
+        if let version, version > 18 {
+            warn(
+                root["postgres"][desired.postgres.version == nil ? "image" : "version"].mark,
+                "this release of Matriarch does not support PostgreSQL \(version)",
+                hint: "use a version from 13 to 18")
+        }
         for (path, view) in parts {
             withoutPatroni(path, view["image"])
             guard let text = view["image"].text, !text.contains("@") else { continue }

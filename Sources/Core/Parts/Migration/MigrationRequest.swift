@@ -50,33 +50,22 @@ package struct MigrationRequest: Hashable, Sendable {
         }
     }
 
-    /// In the order in which they import each other.
-    private static let modules = [
-        ("dump_roles", PackageResources.dump_roles_py),
-        ("database_comparison", PackageResources.database_comparison_py),
-        ("migration_address", PackageResources.migration_address_py),
-        ("migration_sides", PackageResources.migration_sides_py),
-        ("migration_fence", PackageResources.migration_fence_py),
-        ("migration_unprivileged", PackageResources.migration_unprivileged_py),
-        ("migration_schema", PackageResources.migration_schema_py),
-        ("migration_load", PackageResources.migration_load_py),
-        ("migration_rows", PackageResources.migration_rows_py),
-        ("migration_obstacles", PackageResources.migration_obstacles_py),
-        ("migration_survey", PackageResources.migration_survey_py),
-        ("migration_copy", PackageResources.migration_copy_py),
-        ("migration_switch", PackageResources.migration_switch_py),
-        ("migration_main", PackageResources.migration_main_py),
-    ].map { JSONValue.strings([$0, String(decoding: $1, as: UTF8.self)]) }
-
-    /// Input that was cut short is no valid JSON, so nothing of it runs.
-    private static let loader = """
-        import json, sys, types
-        given = json.load(sys.stdin.buffer)
-        for name, source in given['modules']:
-            module = sys.modules[name] = types.ModuleType(name)
-            exec(compile(source, name, 'exec'), vars(module))
-        module.main(given['request'])
-        """
+    private static let program = PythonProgram([
+        "dump_roles": PackageResources.dump_roles_py,
+        "database_comparison": PackageResources.database_comparison_py,
+        "migration_address": PackageResources.migration_address_py,
+        "migration_sides": PackageResources.migration_sides_py,
+        "migration_fence": PackageResources.migration_fence_py,
+        "migration_unprivileged": PackageResources.migration_unprivileged_py,
+        "migration_schema": PackageResources.migration_schema_py,
+        "migration_load": PackageResources.migration_load_py,
+        "migration_rows": PackageResources.migration_rows_py,
+        "migration_obstacles": PackageResources.migration_obstacles_py,
+        "migration_survey": PackageResources.migration_survey_py,
+        "migration_copy": PackageResources.migration_copy_py,
+        "migration_switch": PackageResources.migration_switch_py,
+        "migration_main": PackageResources.migration_main_py,
+    ])
 
     /// Runs one action of migration_main.py in a member's container.
     func script(
@@ -87,11 +76,10 @@ package struct MigrationRequest: Hashable, Sendable {
         request["action"] = .string(action)
         request["skipsSource"] = .bool(skipsSource)
         request["keepsRollback"] = .bool(keepsRollback)
-        let input = JSONValue.object(["modules": .array(Self.modules), "request": .object(request)])
         return Script(
             preluded: "exec docker exec -i -u postgres \(try ShellWord.quote(container))"
-                + " python3 -I -B -c \(ShellWord.quoted(Self.loader))\n",
-            input: .sensitive(Secret(input.canonicalText)), limit: limit)
+                + " \(PythonProgram.command)\n",
+            input: .sensitive(Secret(Self.program.input(request: .object(request)))), limit: limit)
     }
 
     /// A read-only action, for the leader's container.

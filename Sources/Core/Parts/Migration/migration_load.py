@@ -6,10 +6,10 @@ from typing import Any
 
 import database_comparison as comparison
 import psycopg2  # type: ignore[import-untyped]
-from database_comparison import Entry
+from database_comparison import Entry, setting_key
 from dump_roles import RESUME_DEFAULT_PRIVILEGES, SUSPEND_DEFAULT_PRIVILEGES, RoleMap
 from migration_fence import install
-from migration_schema import Schemas, dump, setting_key
+from migration_schema import Schemas, dump
 from migration_sides import CLOSED, NAME, POOLER, SCHEMAS, Failure, Migration, Side, identity, quote, reason
 
 # The objects in one transaction. All of a large schema would not fit into PostgreSQL's lock table.

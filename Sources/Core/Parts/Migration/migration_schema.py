@@ -11,7 +11,7 @@ from functools import cached_property
 import database_comparison as comparison
 import psycopg2  # type: ignore[import-untyped]
 import psycopg2.extensions  # type: ignore[import-untyped]
-from database_comparison import Access, Entry, Grant
+from database_comparison import Access, Entry, Grant, setting_key
 from dump_roles import RoleMap
 from migration_sides import KEEPALIVES, NAME, SPILO_EXTENSIONS, Failure, Migration, Side, quote
 from migration_unprivileged import evaluator, rolled_back
@@ -206,15 +206,9 @@ class Schemas:
             if is_reprinted or self.is_same_view(old[key], new[key], new.get(f"OWNER OF {key}", self.owner)):
                 new[key] = old[key]
         for key, (wanted, access) in self.privileges().items():
-            old[key], new[key] = ("\n".join(
-                f"{privilege}{' WITH GRANT OPTION' * is_grantable} for {role}" for role, privilege, is_grantable in sorted(grants))
-                for grants in (wanted, access.grants))
+            old[key], new[key] = comparison.describe(wanted), comparison.describe(access.grants)
         found = {**comparison.differences(old, new, SIDES), **self.role_differences(is_loaded=True)}
         return [text for key, text in found.items() if key not in self.accepted]
-
-
-def setting_key(role: str, name: str) -> str:
-    return f"SETTING {name} OF {f'ROLE {role}' if role else 'DATABASE'}"
 
 
 def stamp(migration: Migration) -> str:

@@ -6,10 +6,11 @@ from typing import Any
 
 import psycopg2  # type: ignore[import-untyped]
 import psycopg2.extensions  # type: ignore[import-untyped]
+from database_comparison import setting_key
 from migration_load import common_objects
 from migration_obstacles import attachments, generated_identities, incomparable, newly_public, path_dependent, server_settings
 from migration_rows import outside_references
-from migration_schema import EXTENSIONS, Schemas, compare, extensions, setting_key
+from migration_schema import EXTENSIONS, Schemas, compare, extensions
 from migration_sides import CLOSED, NAME, OPEN, POOLER, RECLAIMED, Failure, Migration, Side, reason, wait_until
 
 LOCALE = "select pg_encoding_to_char(encoding) || ', ' || datcollate from pg_database where datname = current_database()"

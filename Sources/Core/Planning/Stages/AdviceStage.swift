@@ -13,7 +13,8 @@ struct AdviceStage: Stage {
         addPreference()
         addUnfilteredWrites()
         addSupabase()
-        addExtensions()
+        ExtensionUpdates(draft).advise()
+        UpgradeReport.advise(draft)
         addOldPasswords()
         if !situation.live.isEmpty { EscapedPasswords(draft).tell() }
         addPausedReplay()
@@ -61,24 +62,6 @@ struct AdviceStage: Stage {
             "PostgREST allows a DELETE or UPDATE without a filter to change every row,"
                 + " because Spilo lacks the safeupdate library. Use an image that includes it,"
                 + " or set allowUnfilteredWrites: true under supabase.rest")
-    }
-
-    /// A new image brings newer extensions, and each database keeps the old ones until it is told.
-    private func addExtensions() {
-        guard let outdated = situation.health.leading?.activity?.outdated else { return }
-        let databases = Dictionary(grouping: outdated, by: \.database)
-        for (database, extensions) in databases.sorted(by: { $0.key < $1.key }) {
-            let versions = extensions.map { "\($0.name) \($0.old) → \($0.new)" }
-            let commands = extensions.map { found in
-                let plain = found.name.allSatisfy { $0.isLowercase || $0.isNumber || $0 == "_" }
-                return "ALTER EXTENSION \(plain ? found.name : "\"\(found.name)\"") UPDATE;"
-            }
-            draft.advise(
-                code: .extensionsOutdated,
-                "database \(database) uses older extension versions than the image"
-                    + " provides (\(versions.joined(separator: ", "))). To update them, run:"
-                    + " \(commands.joined(separator: " "))")
-        }
     }
 
     /// A later image may let nobody in by md5, and later versions of Postgres won't know it.

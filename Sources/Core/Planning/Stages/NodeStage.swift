@@ -62,6 +62,10 @@ struct NodeStage: Stage {
         }
         draft.prepared += last
         for image in missingImages(on: node, shown) {
+            guard image.builtID == nil else {
+                draft.copy(image, to: node)
+                continue
+            }
             draft.add(
                 "pull:\(node):\(image)", .pull(image, on: node),
                 because: [.missing("\(image) is not on \(node)")], in: .preparation,

@@ -12,6 +12,7 @@ ssh-keygen -A >/dev/null
 # Networks of its own, so that servers differ; every image name leads to the lab's registry.
 cat > /etc/docker/daemon.json <<JSON
 {
+  "features": {"containerd-snapshotter": ${LAB_CONTAINERD:-false}},
   "bip": "10.${LAB_POOL}.0.1/24",
   "default-address-pools": [{"base": "10.${LAB_POOL}.128.0/17", "size": 24}],
   "insecure-registries": ["ghcr.io", "quay.io", "${LAB_REGISTRY}"],

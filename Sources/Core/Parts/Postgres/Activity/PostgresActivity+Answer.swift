@@ -82,7 +82,10 @@ extension PostgresActivity {
         }
         size = after("size ").first.flatMap(Self.number).map { ByteCount($0) }
         uptime = after("up ").first.flatMap(Self.number)
-        outdated = Array(after("extension ").compactMap(Self.outdated).prefix(100))
+        let extensions = after("extension ").compactMap(Self.outdated)
+        outdated = Array(extensions.filter { $0.old != $0.new }.prefix(100))
+        let updated = extensions.filter { Spilo.updatedExtensions.contains($0.name) }
+        updatedAtPromotion = updated.isEmpty ? nil : Array(updated.prefix(600))
         unloggedTables = Array(after("unlogged ").compactMap(Self.unloggedTable).prefix(100))
         certificate = Self.certificate(after("certificate "))
         settings = lines.lazy.compactMap(Self.settings).first

@@ -17,9 +17,8 @@ extension PostgresActivity {
     private static let extensions = """
         SELECT 'extension ' || json_build_object('database', current_database(), 'name', name, \
         'old', installed_version, 'new', default_version) FROM pg_available_extensions \
-        WHERE installed_version <> default_version AND EXISTS (\
-        SELECT FROM pg_extension_update_paths(name) WHERE source = installed_version \
-        AND target = default_version AND path IS NOT NULL) ORDER BY name
+        WHERE installed_version <> default_version \
+        OR installed_version IS NOT NULL AND name = ANY ('{\(Spilo.updatedExtensions.joined(separator: ","))}') ORDER BY name
         """
 
     /// Those that hold something, by their files: to ask for a table's size waits for its locks.

@@ -75,6 +75,8 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     package var certificate: Certificate?
     /// Extensions of which its image has a newer version than a database uses.
     package var outdated: [Extension] = []
+    /// The installed extensions that Spilo updates at a promotion; `nil` if they were not asked for.
+    package var updatedAtPromotion: [Extension]?
     /// Roles that log in by a password that is stored as md5, up to twenty.
     package var oldPasswords: [String] = []
     /// Asked before its data is deleted for a new copy.

@@ -37,7 +37,7 @@ struct PostgresAge: Equatable, Sendable {
 
     /// The words, and what to do about a version that lacks fixes.
     var advice: String {
-        words + (releasesBehind > 0 && !isOver ? "; for a current image, see docs/upgrades.md" : "")
+        words + (releasesBehind > 0 && !isOver ? "; for the fixes, run matriarch image build" : "")
     }
 
     /// `17.6, 5 quarterly releases behind, in an image built 15 months ago`

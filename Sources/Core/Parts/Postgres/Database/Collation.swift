@@ -9,6 +9,12 @@ package struct Collation {
     private let references: [MemberName]
     private let known: Set<Order>
 
+    /// An image that has to be compared with the one that a member runs.
+    struct Comparison {
+        var member: MemberName
+        var other: Order
+    }
+
     init(_ situation: Situation) {
         self.situation = situation
         let orders = situation.live.keys.reduce(into: [MemberName: Order]()) { orders, name in
@@ -22,7 +28,7 @@ package struct Collation {
 
     /// What has to be compared before a member gets an image that may sort otherwise than the leader's, or
     /// one that runs such an image takes over.
-    mutating func comparison(before action: Action) -> CompareSorting? {
+    mutating func comparison(before action: Action) -> Comparison? {
         let order: Order?
         switch action {
         case .container(let verb, let address, .postgres(let name))
@@ -40,7 +46,7 @@ package struct Collation {
         guard let reference = references.first, let order, !known.contains(order) else {
             return nil
         }
-        return CompareSorting(member: reference, other: order)
+        return Comparison(member: reference, other: order)
     }
 
     /// What was accepted in place of a comparison.
@@ -64,6 +70,7 @@ package struct Collation {
         var isOld = false
         package var description: String { isOld ? "\(image)+\(Self.key)" : image }
 
+        init(_ image: ImageReference) { self.image = image.normalized }
         init(_ container: ObservedContainer) {
             image = container.image.normalized
             isOld = container.environment[Self.key]?.matches("true") ?? false
@@ -75,14 +82,5 @@ package struct Collation {
             }
         }
         private static let key = "USE_OLD_LOCALES"
-    }
-}
-
-extension Draft {
-    /// Once for each order, whoever waits for it.
-    func compare(_ comparison: CompareSorting) -> StepID {
-        check(
-            "compare:\(comparison.other)", comparison,
-            because: "indexes on text columns depend on the collation", after: prepared)
     }
 }

@@ -95,6 +95,10 @@ class Grant(NamedTuple):
     is_grantable: bool
 
 
+def describe(grants: set[Grant]) -> str:
+    return "\n".join(f"{privilege}{' WITH GRANT OPTION' * is_grantable} for {role}" for role, privilege, is_grantable in sorted(grants))
+
+
 class Access(NamedTuple):
     """Who may use an object. `target` and `column` name the object as GRANT does."""
 
@@ -152,6 +156,10 @@ def settings(query: Query) -> dict[tuple[str, str], str]:
         """select case setrole when 0 then '' else pg_get_userbyid(setrole) end, unnest(setconfig) from pg_db_role_setting
         where setdatabase in (0, (select oid from pg_database where datname = current_database())) order by setdatabase""", None)
     return {(role, text.partition("=")[0].lower()): text.partition("=")[2] for role, text in rows}
+
+
+def setting_key(role: str, name: str) -> str:
+    return f"SETTING {name} OF {f'ROLE {role}' if role else 'DATABASE'}"
 
 
 def catalog_stamp(query: Query) -> str:

@@ -28,10 +28,12 @@ struct RolloutStage: Stage {
         // Whoever is synchronous when it restarts hands that to another: so the last one can't take over.
         let last = situation.topology.members.count > 2 ? replicas.last?.name : nil
         let clearsTheWay = (change != nil || leaderGoes) && synchronousStandbyMayLeave
+        draft.checkUpdatedReplica()
         for replica in replicas {
             if clearsTheWay, replica.name == last { clearTheWay(leaderGoes) }
             takeDown(replica.member, to: .recreate, because: replica.causes)
             ReloadStage(draft).tellOfMoves()
+            draft.checkUpdatedReplica()
         }
         guard let old = leader, change != nil || leaderGoes else { return }
         if clearsTheWay { clearTheWay(leaderGoes) }

@@ -10,7 +10,7 @@ enum Spilo {
         sharedFiles: "/usr/share/postgresql", patroniConfiguration: "/run/postgres.yml",
         patroniService: "/etc/service/patroni")
 
-    /// Spilo leaves these IDs to the package manager, so `CheckImageUser` compares them with each new image.
+    /// Spilo leaves these IDs to the package manager, so `CheckImage` compares them with each new image.
     static let owner = PostgresImage.Owner(user: 101, group: 103)
 
     static let variables = PostgresImage.Variables(
@@ -27,6 +27,12 @@ enum Spilo {
         "bg_mon", "pg_stat_statements", "pgextwlist", "pg_auth_mon", "set_user", "timescaledb",
         "pg_cron", "pg_stat_kcache",
     ]
+
+    /// The extensions that Spilo updates to the image's version at every promotion.
+    static let updatedExtensions =
+        ["timescaledb", "timescaledb_toolkit", "postgis"] + ownExtensions
+    /// Those of them that Spilo installs in every cluster.
+    static let ownExtensions = ["pg_auth_mon", "pg_cron", "set_user"]
 
     /// Describes an image. What the image reports takes precedence over its name, which is all there is to go by
     /// until a server has pulled it.

@@ -89,8 +89,9 @@ package struct UpgradeSurvey: Equatable, Sendable, Codable {
     static func question(for version: Int, in container: String, on node: NodeName)
         -> Question<UpgradeSurvey>
     {
-        Question(on: node, within: .seconds(300), read: { try UpgradeSurvey(output: $0) }) {
-            try UpgradeProgram.steps.script("survey \(version)", in: container)
+        Question(on: node, read: { try UpgradeSurvey(output: $0) }) {
+            try UpgradeProgram.steps.script(
+                "survey \(version)", in: container, limit: .seconds(300))
         }
     }
 }

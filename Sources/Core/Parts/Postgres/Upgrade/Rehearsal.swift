@@ -140,6 +140,7 @@ package struct RehearsalCopy: Sendable {
         }
         let script = """
             trap '' HUP PIPE
+            program=$(cat)
             name=\(try ShellWord.quote("\(desired.project.name)-copy-upgrade-rehearsal"))
             exec 9< \(directory)/state
             flock -n 9 || { echo "another rehearsal is running on this server" >&2; exit 1; }
@@ -151,7 +152,7 @@ package struct RehearsalCopy: Sendable {
             rehearse() { # NETWORK ARGUMENT…
               network=$1
               shift
-              run -i --network "$network" \(image) \(Self.program)
+              { printf '%s\\n' "$program"; cat; } | run -i --network "$network" \(image) \(Self.program)
             }
             trap remove EXIT
             remove
@@ -162,7 +163,11 @@ package struct RehearsalCopy: Sendable {
             printf '%s\\n' "$result"
 
             """
-        return Command("rehearse the upgrade", preluded: script, limit: UpgradeLeader.limit)
+        return Command(
+            "rehearse the upgrade",
+            Script(
+                preluded: script, input: .plain(UpgradeProgram.rehearsal.input),
+                limit: UpgradeLeader.limit))
     }
 
     /// The arguments for `sh` that run the rehearsal program as the user postgres.
@@ -172,6 +177,6 @@ package struct RehearsalCopy: Sendable {
             mkdir -p \(Spilo.paths.root) && chown postgres: \(Spilo.paths.volume) \(Spilo.paths.root)
             exec setpriv --reuid postgres --regid postgres --init-groups "$@"
             """
-        return "-c \(ShellWord.quoted(start)) sh \(UpgradeProgram.rehearsal.command("\"$@\""))"
+        return "-c \(ShellWord.quoted(start)) sh \(PythonProgram.command) \"$@\""
     }
 }

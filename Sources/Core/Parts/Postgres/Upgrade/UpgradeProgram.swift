@@ -1,38 +1,50 @@
-/// The Python programs of a major upgrade, as arguments for `docker exec` or `docker run`.
+/// The Python programs of a major upgrade.
 ///
 /// They are written in Python because the cutover uses Patroni's own etcd client, which every Spilo image includes.
 enum UpgradeProgram {
     case steps, cutover, rehearsal
 
-    /// Options for docker that tell the program the image's paths.
+    /// Options for docker that tell the program the image's paths and extensions.
     static let variables =
         "-e UPGRADE_PROGRAMS=\(Spilo.paths.programs) -e UPGRADE_SHARED=\(Spilo.paths.sharedFiles)"
         + " -e UPGRADE_PATRONI_CONFIGURATION=\(Spilo.paths.patroniConfiguration)"
+        + " -e UPGRADE_UPDATED=\(Spilo.updatedExtensions.joined(separator: ","))"
+        + " -e UPGRADE_RECREATED=\(ExtensionUpdates.recreated.joined(separator: ","))"
 
-    /// Makes the first argument importable, and runs the second one. Nothing is written to the container.
-    private static let loader =
-        "import sys, types; m = sys.modules['upgrade_common'] = types.ModuleType('upgrade_common');"
-        + " exec(sys.argv.pop(1), vars(m)); exec(sys.argv.pop(1))"
-
-    /// The command inside a container.
-    /// - Parameter arguments: words of the shell.
-    func command(_ arguments: String) -> String {
-        let source =
-            switch self {
-            case .steps: PackageResources.upgrade_steps_py
-            case .cutover: PackageResources.upgrade_cutover_py
-            case .rehearsal: PackageResources.upgrade_rehearsal_py
-            }
-        let modules = [PackageResources.upgrade_common_py, source].map {
-            ShellWord.quoted(String(decoding: $0, as: UTF8.self))
+    /// The standard input of `PythonProgram.command`.
+    var input: String {
+        switch self {
+        case .steps: Self.stepsInput
+        case .rehearsal: Self.comparing(PackageResources.upgrade_rehearsal_py)
+        case .cutover: Self.cutoverInput
         }
-        return
-            "python3 -I -B -c \(ShellWord.quoted(Self.loader)) \(modules.joined(separator: " ")) \(arguments)"
+    }
+
+    private static let stepsInput = comparing(PackageResources.upgrade_steps_py)
+    /// Clients wait while this program loads, so it has only what it needs.
+    private static let cutoverInput = PythonProgram([
+        "upgrade_common": PackageResources.upgrade_common_py,
+        "upgrade_cutover": PackageResources.upgrade_cutover_py,
+    ]).input()
+
+    private static func comparing(_ program: [UInt8]) -> String {
+        PythonProgram([
+            "dump_roles": PackageResources.dump_roles_py,
+            "database_comparison": PackageResources.database_comparison_py,
+            "upgrade_common": PackageResources.upgrade_common_py,
+            "upgrade_comparison": PackageResources.upgrade_comparison_py,
+            "upgrade_extensions": PackageResources.upgrade_extensions_py, "program": program,
+        ]).input()
     }
 
     /// The script that runs the program in a member's container.
-    func script(_ arguments: String, in container: String) throws(UnquotableText) -> String {
-        "exec docker exec -u postgres \(Self.variables) \(try ShellWord.quote(container))"
-            + " \(command(arguments))\n"
+    /// - Parameter arguments: words of the shell.
+    func script(_ arguments: String, in container: String, limit: Duration) throws(UnquotableText)
+        -> Script
+    {
+        Script(
+            preluded:
+                "exec docker exec -i -u postgres \(Self.variables) \(try ShellWord.quote(container))"
+                + " \(PythonProgram.command) \(arguments)\n", input: .plain(input), limit: limit)
     }
 }

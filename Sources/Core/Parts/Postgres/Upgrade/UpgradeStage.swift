@@ -24,19 +24,11 @@ struct UpgradeStage: Stage {
     /// Checks the new image before any member gets it.
     func checkImage() {
         guard let upgrade = pending else { return }
-        var images: Set<ImageReference> = []
         for member in members {
-            guard let image = situation.blueprint.spec(member.address)?.image,
-                images.insert(image).inserted
-            else { continue }
-            let check = CheckUpgradeImage(
-                image: image, node: member.node, from: upgrade.from, to: upgrade.to,
-                extensions: observed.upgrade?.survey?.value?.extensions ?? [])
-            draft.add(
-                "check-upgrade-image:\(image)", .task(check),
-                because: [.topology("pg_upgrade needs both versions and every extension")],
-                in: .preparation, after: draft.prepared, done: .commandSucceeded,
-                limit: Action.pullLimit)
+            guard let spec = situation.blueprint.spec(member.address) else { continue }
+            let check = draft.checkImage(
+                Collation.Order(spec), for: observed.leader, on: member.node, upgrade: upgrade.to)
+            if !draft.prepared.contains(check) { draft.prepared.append(check) }
         }
     }
 

@@ -1,47 +1,3 @@
-/// Fails unless an image can run both versions, and has every installed extension for the new one.
-struct CheckUpgradeImage: Action.Task, PreflightCheck {
-    var image: ImageReference
-    var node: NodeName
-    var from: Int
-    var to: Int
-    var extensions: [String]
-    private var summary: String {
-        "check that \(image) has PostgreSQL \(from), \(to) and the extensions"
-    }
-
-    var json: JSONValue {
-        .term(
-            "upgrade", verb: "check_image", node: node,
-            [
-                "image": .string(image.text), "from": .int(Int64(from)), "to": .int(Int64(to)),
-                "extensions": .strings(extensions),
-            ])
-    }
-
-    func traits(in topology: Topology) -> Traits { Traits(words: Words(preparing: node, summary)) }
-
-    func effects(_ facts: Facts) throws -> [Effect] {
-        let program = """
-            \(Spilo.unpacking)
-            for version in \(from) \(to); do
-                [ -x \(Spilo.paths.programs)/$version/bin/postgres ] ||
-                    { echo "the image does not include PostgreSQL $version" >&2; exit 1; }
-            done
-            missing=
-            for name; do [ -e "\(Spilo.paths.sharedFiles)/\(to)/extension/$name.control" ] || missing="$missing $name"; done
-            [ -z "$missing" ] || {
-                echo "the image lacks these extensions for PostgreSQL \(to):$missing. Drop them, or add them to the image" >&2
-                exit 1
-            }
-            """
-        let names = try extensions.map(ShellWord.quote).joined(separator: " ")
-        let script =
-            "docker run --rm --network none --entrypoint sh \(try ShellWord.quote(image.text))"
-            + " -c \(ShellWord.quoted(program)) sh \(names)\n"
-        return [.command(summary, script, limit: Action.pullLimit, on: node)]
-    }
-}
-
 /// One step of an upgrade on the leader. The leader is determined when the step runs, because the rolling update
 /// before it switches over to whichever replica is the synchronous standby at that time.
 struct UpgradeLeader: Action.Task {
@@ -59,7 +15,7 @@ struct UpgradeLeader: Action.Task {
         case .prepare: "run pg_upgrade --check for PostgreSQL \(version)"
         case .cutover: "upgrade to PostgreSQL \(version)"
         case .analyze: "collect planner statistics"
-        case .extensions: "update the extensions"
+        case .extensions: "compare with the old version, and update the extensions"
         }
     }
 
@@ -75,15 +31,17 @@ struct UpgradeLeader: Action.Task {
 
     func effects(_ facts: Facts) throws -> [Effect] {
         let place = try facts.seen(try facts.leader())
-        let script =
+        let report = try ShellWord.quote("\(facts.project.directory)/\(UpgradeReport.note.path)")
+        let arguments =
             switch step {
-            case .cutover: try UpgradeProgram.cutover.script("\(version)", in: place.container.id)
-            case .prepare:
-                try UpgradeProgram.steps.script("prepare \(version)", in: place.container.id)
-            case .analyze, .extensions:
-                try UpgradeProgram.steps.script(step.rawValue, in: place.container.id)
+            case .cutover: "\(version)"
+            case .prepare: "prepare \(version)"
+            case .analyze: "analyze"
+            case .extensions: "extensions > \(report)"
             }
-        return [.command(summary, script, limit: Self.limit, on: place.node)]
+        let program = step == .cutover ? UpgradeProgram.cutover : .steps
+        let script = try program.script(arguments, in: place.container.id, limit: Self.limit)
+        return [.command(Command(summary, script), on: place.node)]
     }
 }
 

@@ -146,7 +146,6 @@ def initialize(version: int) -> None:
         # Each attempt has a new name, because data that was set aside may still use an earlier one.
         command.append(f"--waldir={tempfile.mkdtemp(prefix='pg_wal.', dir=(DATA / 'pg_wal').resolve().parent)}")
     run(command, LC_ALL=template["datctype"])
-    shutil.copy(STAGING / "postgresql.conf", STAGING / "postgresql.base.conf")
     settings = {row["name"]: row["setting"] for row in query("select name, setting from pg_settings")}
     # bg_mon would try to listen on the port that it already uses in the running server.
     libraries = [name.strip() for name in settings["shared_preload_libraries"].split(",")]
@@ -238,7 +237,9 @@ def copy_configuration(version: int) -> None:
         name = re.match(r"\s*([\w.]+)", line)
         return name is None or "." in name[1] or name[1].lower() in known
 
-    for name in ("postgresql.conf", "postgresql.auto.conf"):
+    for name in ("postgresql.conf", "postgresql.base.conf", "postgresql.auto.conf"):
+        if not (DATA / name).exists():
+            continue
         lines = (DATA / name).read_text(errors="surrogateescape").splitlines(keepends=True)
         (STAGING / name).write_text("".join(filter(is_kept, lines)), errors="surrogateescape")
         sync(STAGING / name)
@@ -257,36 +258,3 @@ def exchange_directories() -> None:
         STAGING.rename(DATA)
         between.rename(STAGING)
     sync(DATA.parent)
-
-
-# Spilo creates these objects in every database, and they prevent an update of pg_stat_statements.
-DROP_SPILO_OBJECTS = """
-drop extension if exists pg_stat_kcache;
-drop view if exists metric_helpers.pg_stat_statements, metric_helpers.statements;
-drop function if exists metric_helpers.pg_stat_statements(boolean), metric_helpers.statements(boolean);
-"""
-
-
-def update_extensions() -> list[str]:
-    """Updates every outdated extension, each in a transaction of its own, and describes those that fail."""
-    problems = []
-    for database in databases():
-        outdated = query(
-            "select name, quote_ident(name) as quoted, installed_version from pg_available_extensions"
-            " where installed_version <> default_version order by name", database)
-        for extension in outdated:
-            if extension["name"] == "pg_partman" and extension["installed_version"].startswith(("3.", "4.")):
-                problems.append(f"the extension pg_partman in the database {database} is not updated, because"
-                                " version 5 needs a manual migration")
-                continue
-            update = f"alter extension {extension['quoted']} update;"
-            if extension["name"] == "pg_stat_kcache":
-                update = "drop extension pg_stat_kcache; create extension pg_stat_kcache schema public;"
-            elif extension["name"] == "pg_stat_statements":
-                update = DROP_SPILO_OBJECTS + update
-            try:
-                sql(f"set client_min_messages = error; set lock_timeout = '5s'; begin; {update} commit;", database)
-            except Failure as failure:
-                problems.append(f"the extension {extension['name']} in the database {database} cannot be updated: "
-                                + " ".join(str(failure).partition("ERROR:")[2].split()))
-    return problems

@@ -13,7 +13,9 @@ import sys
 import time
 
 import upgrade_common as common
+import upgrade_comparison
 from upgrade_common import DATA, WORK, Failure
+from upgrade_extensions import update_as_promotion, update_extensions
 
 # The copy has neither the member's certificates nor its memory.
 OVERRIDES = f"""
@@ -32,17 +34,12 @@ ident_file = '{WORK}/ident.conf'
 
 
 def copy() -> None:
-    settings = importlib.import_module("yaml").safe_load(sys.stdin)["postgresql"]
+    settings = importlib.import_module("yaml").safe_load(sys.stdin.buffer)["postgresql"]
     login = settings["authentication"]["replication"]
     common.run(
         [f"{settings['bin_dir']}/pg_basebackup", f"--pgdata={DATA}", "--checkpoint=fast", "--no-sync", "-w"],
         PGHOST="127.0.0.1", PGPORT=str(settings["listen"]).rpartition(":")[2], PGUSER=login["username"],
         PGPASSWORD=str(login["password"]))
-
-
-def count_relations() -> dict[str, str]:
-    return {name: common.sql("select count(*) from pg_class where oid >= 16384 and relkind in ('r', 'i', 'm')", name)
-            for name in common.databases()}
 
 
 def start_copy() -> None:
@@ -55,22 +52,23 @@ def start_copy() -> None:
     common.pg_ctl("start")
 
 
-def check_copy(version: int, relations: dict[str, str]) -> list[str]:
-    problems = [] if count_relations() == relations else ["the number of tables and indexes has changed"]
+def check_copy(version: int) -> list[str]:
+    problems = upgrade_comparison.compare()
     try:
         common.run([common.binary(version, "pg_amcheck"), "--all", "--install-missing"], **common.session())
     except Failure as failure:
         problems.append(" ".join(str(failure).split()))
-    return problems + common.update_extensions()
+    return update_extensions() + problems
 
 
 def upgrade(version: int, image: str) -> None:
     if not (common.PROGRAMS / str(version)).exists():
         raise Failure(f"the image does not include PostgreSQL {version}")
     start_copy()
-    relations = count_relations()
+    problems = update_as_promotion()
     common.initialize(version)
     common.check(version)
+    upgrade_comparison.remember(version)
     # pg_upgrade would otherwise wait for the whole copy to reach the disk.
     for directory in (DATA, common.STAGING):
         common.run([common.binary(common.data_version(directory), "initdb"), "--sync-only", str(directory)])
@@ -87,7 +85,7 @@ def upgrade(version: int, image: str) -> None:
     downtime = time.monotonic() - began
     print(json.dumps({
         "version": version, "image": image, "finishedAt": int(time.time()), "downtimeSeconds": round(downtime, 2),
-        "pgUpgradeSeconds": round(upgraded - stopped, 2), "problems": check_copy(version, relations)}))
+        "pgUpgradeSeconds": round(upgraded - stopped, 2), "problems": problems + check_copy(version)}))
 
 
 def rehearse() -> None:

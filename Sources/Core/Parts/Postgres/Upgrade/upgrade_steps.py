@@ -3,7 +3,7 @@
     survey VERSION    prints what the upgrade depends on, as JSON, and changes nothing
     prepare VERSION   creates the new cluster and runs pg_upgrade --check
     analyze           collects planner statistics
-    extensions        updates the extensions
+    extensions        compares with the old version, updates the extensions, and prints the problems as JSON
 """
 
 import contextlib
@@ -16,7 +16,9 @@ import sys
 import time
 
 import upgrade_common as common
+import upgrade_comparison
 from upgrade_common import WORK, Failure
+from upgrade_extensions import update_extensions
 
 CLUSTER = """
 select (select sum(pg_database_size(oid))::bigint from pg_database) as bytes,
@@ -71,6 +73,7 @@ def prepare(version: int) -> None:
         raise Failure("this member is no longer the leader")
     common.initialize(version)
     common.check(version)
+    upgrade_comparison.remember(version)
     # What is written to disk now does not have to be written while clients wait.
     common.run([common.binary(version, "initdb"), "--sync-only", str(common.STAGING)])
     common.sql("checkpoint")
@@ -93,9 +96,10 @@ def analyze() -> None:
 
 
 def extensions() -> None:
-    """An extension that cannot be updated keeps working, and the plan after the apply names it."""
-    for problem in common.update_extensions():
-        print(problem)
+    """UpgradeReport.swift reads the output. No problem is fatal, because the new version already serves clients."""
+    differences = upgrade_comparison.compare()
+    print(json.dumps(dict(version=common.data_version(), finishedAt=int(time.time()),
+                          problems=upgrade_comparison.shortened(update_extensions() + differences))))
     # Spilo runs this script at every promotion. It recreates the objects that the update had to drop.
     settings = importlib.import_module("yaml").safe_load(common.PATRONI_CONFIGURATION.read_text())
     if script := settings.get("bootstrap", {}).get("post_init"):

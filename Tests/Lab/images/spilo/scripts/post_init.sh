@@ -20,6 +20,12 @@ SQL
 extensions() {
     cat <<SQL
 \\connect $1
+select coalesce(string_agg(format('alter extension %I update;', name), ' ' order by name <> 'timescaledb'), '') as updates
+from pg_available_extensions
+where name in ('timescaledb', 'timescaledb_toolkit', 'postgis', 'pg_cron', 'pg_auth_mon') and installed_version <> default_version
+\\gset
+\\connect $1
+:updates
 \\i /scripts/every_database.sql
 create extension if not exists pg_stat_kcache schema public;
 create extension if not exists set_user schema public;

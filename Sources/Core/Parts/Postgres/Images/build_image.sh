@@ -1,0 +1,35 @@
+# shellcheck shell=sh disable=SC2154
+# Builds the Dockerfile on standard input, and prints the image's ID, base and extensions. See BuildImage.swift.
+#
+#   current     the declared image. If it was built here, its labels are the defaults for base and extensions
+#   base        the image to derive from, or empty
+#   extensions  package names without their prefix, or empty
+#   versions    the major versions that get the extensions
+#   prefix      the new image's name without its ID
+label() { docker image inspect -f "{{with .Config.Labels}}{{index . \"matriarch.$1\"}}{{end}}" "$current" 2> /dev/null | xargs; }
+[ "$base" ] || base=$(label base)
+[ "$base" ] || { echo "this server does not have $current, so pass --base and --extension" >&2; exit 1; }
+[ "$extensions" ] || extensions=$(label extensions)
+
+directory=$(mktemp -d)
+draft=${prefix}draft-$$
+trap 'docker image rm "$draft" > /dev/null 2>&1 || :; rm -rf "$directory"' EXIT
+trap 'exit 1' HUP PIPE TERM
+mkdir "$directory/context"
+cat > "$directory/context/Dockerfile"
+if ! BUILDX_NO_DEFAULT_ATTESTATIONS=1 docker build --no-cache --force-rm --tag "$draft" \
+    --build-arg "BASE=$base" --build-arg "EXTENSIONS=$extensions" --build-arg "VERSIONS=$versions" \
+    --label "matriarch.base=$base" --label "matriarch.extensions=$extensions" "$directory/context" > "$directory/log" 2>&1
+then
+    cause=$(grep -aoE '(\bE: |dpkg: error|BASE is a compressed[a-zA-Z, ]*$).*' "$directory/log" | awk '!seen[$0]++' | head -n 3 | tr '\n' ' ')
+    echo "the build failed, and the cluster is unchanged: ${cause:-$(grep -a . "$directory/log" | tail -n 1 | cut -c 1-400)}" >&2
+    exit 1
+fi
+# The ID is the digest of the image's configuration. With containerd's image store, docker shows another digest.
+case $(docker info -f '{{.DriverStatus}}') in
+*io.containerd.snapshotter*) id=$(docker save "$draft" | tar -xOf - manifest.json | grep -o '"Config":"[^"]*' | head -n 1) ;;
+*) id=$(docker image inspect -f '{{.Id}}' "$draft") ;;
+esac
+id=${id##*[:/]}
+docker tag "$draft" "$prefix${id:?}"
+printf '%s\n' "$id $base $extensions"

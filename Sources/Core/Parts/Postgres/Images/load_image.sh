@@ -1,0 +1,24 @@
+# shellcheck shell=sh disable=SC2154
+# Loads one image from the compressed output of `docker save` on standard input. See CopyImage.swift.
+#
+#   image id  its name, and the digest of its configuration, which lists the digests of its layers
+#   seconds   the time limit of the transfer
+#
+# The archive comes from another server, and could name or contain other images (S14). So docker gets a new archive.
+directory=$(mktemp -d /var/tmp/matriarch-image.XXXXXX)
+trap 'rm -rf "$directory"' EXIT
+trap 'exit 1' HUP PIPE TERM
+cd "$directory" || exit 1
+timeout "$seconds" tar -xzf - --no-same-owner --no-same-permissions
+configuration=blobs/sha256/$id
+[ -f "$configuration" ] || configuration=$id.json
+if [ ! -f manifest.json ] || [ ! -f "$configuration" ] || [ "$(sha256sum < "$configuration")" != "$id  -" ]; then
+    echo "the other server sent an image with another ID than $id, so nothing was loaded" >&2
+    exit 74
+fi
+layers=$(tr -d ' \n' < manifest.json | grep -o '"Layers":\[[^]]*' | head -n 1 | grep -oE 'blobs/sha256/[0-9a-f]{64}|[0-9a-f]{64}/layer\.tar')
+rm manifest.json
+printf '[{"Config":"%s","RepoTags":["%s"],"Layers":[%s]}]' "$configuration" "$image" \
+    "$(echo "$layers" | sed 's/.*/"&"/' | paste -s -d ,)" > manifest.json
+printf '%s\n' manifest.json "$configuration" "$layers" | sort -u | tar -chf - --hard-dereference --no-recursion -T - | docker load --quiet > /dev/null
+docker image inspect "$image" > /dev/null
