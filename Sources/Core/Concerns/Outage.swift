@@ -162,6 +162,14 @@ extension Concerns {
     }
 
     private func lacksReplicas(_ leader: MemberName) -> Bool {
+        if let text = health.foreignConfirmation {
+            tell(
+                code: .synchronousStandbyMissing, .replica, .critical, of: cluster, text,
+                remedy:
+                    "run matriarch plan to see how to repair a replica. To block writes until then, stop that client"
+            )
+            return false
+        }
         if let reason = health.whyWritesWait {
             let isOfPostgres =
                 StrictMode.setting(in: observed.configuration?.value) == StrictMode.standbyNames

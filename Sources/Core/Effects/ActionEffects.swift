@@ -7,7 +7,8 @@ package struct ActionEffects: EffectSource {
         of action: Action, seeing observed: Observed
     ) throws(MissingFact) -> [Effect] {
         do {
-            return try Facts(blueprint: blueprint, observed: observed).effects(of: action)
+            let facts = Facts(blueprint: blueprint, observed: observed)
+            return try facts.watchConsumers(before: action) + facts.effects(of: action)
         } catch let fact as MissingFact {
             throw fact
         } catch {

@@ -4,6 +4,15 @@ package enum Effect: Hashable, Sendable {
     case request(WebRequest, Action.PatroniVerb, limit: Duration)
     case transfer(Transfer)
 
+    /// Whether it matters that this effect has happened, if the next one cannot begin.
+    var changesSomething: Bool {
+        if case .command(let command, _) = self {
+            command.summary != LogicalConsumers.summary
+        } else {
+            true
+        }
+    }
+
     static func command(
         _ summary: String, _ script: String, limit: Duration, on node: NodeName
     ) -> Effect {

@@ -12,7 +12,8 @@ struct Performer: Sendable {
             }
             switch outcome {
             case .succeeded: continue
-            case .notStarted(let reason) where position > 0:
+            case .notStarted(let reason)
+            where effects[..<position].contains(where: \.changesSomething):
                 // What came before it has taken effect.
                 return .unknown(reason)
             case .notStarted, .failed, .unknown: return outcome

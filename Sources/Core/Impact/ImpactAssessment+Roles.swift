@@ -47,6 +47,7 @@ extension ImpactAssessment {
                         .accessGained, "\(role) gains \(attribute.rawValue)",
                         requires: attribute.isPrivileged ? .privilegedRole : nil))
         }
+        impacts += SupabaseDeveloper.impacts(of: change, in: situation)
         return impacts
             + change.leaves.map { Impact(.accessLost, "\(role) loses \(Self.privileges(of: $0))") }
             + change.joins.map {

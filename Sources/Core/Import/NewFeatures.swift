@@ -88,22 +88,58 @@ package struct NewFeatures: Sendable {
             ])
     }
 
+    /// The lines of Supabase's Storage that say where it runs and keeps its files.
+    private func uploads(of cluster: String) -> [String] {
+        guard let storage else {
+            return [
+                "ONE_NODE",
+                "# Uploads exist only in this volume, on this node. The cluster's backups do not include them.",
+                #"volumes: ["storage:/var/lib/storage"]"#,
+            ]
+        }
+        // Storage puts its tenant's name in front of every object's key.
+        let variables: KeyValuePairs<String, String?> = [
+            "STORAGE_BACKEND": "s3", "GLOBAL_S3_BUCKET": storage.bucket,
+            "TENANT_ID": "\(cluster)-uploads",
+            "REGION": storage.region ?? "us-east-1", "GLOBAL_S3_ENDPOINT": storage.endpoint,
+            "GLOBAL_S3_FORCE_PATH_STYLE": storage.endpoint == nil ? nil : "true",
+            "AWS_ACCESS_KEY_ID": storage.usesIAMRole ? nil : "${secret.backup-access-key}",
+            "AWS_SECRET_ACCESS_KEY": storage.usesIAMRole ? nil : "${secret.backup-secret-key}",
+        ]
+        return ["EVERY_NODE", "environment:"]
+            + variables.compactMap { name, value in
+                value.map { "  \(name): \(JSONValue.quote($0))" }
+            }
+    }
+
+    /// What the user has to know about Supabase's uploads.
+    func uploadsNote(of cluster: String) -> String? {
+        guard hasSupabase else { return nil }
+        guard let storage else {
+            return
+                "Supabase's uploads have one copy and no backup. With --backups, they go to object storage"
+        }
+        return
+            "Supabase's uploads go to s3://\(storage.bucket)/\(cluster)-uploads. Before production, give Storage"
+            + " S3 credentials of its own, because those of the backups can delete backups"
+    }
+
     /// The `supabase` block as text. The gateway's routes are part of the manifest, so that no file has to be
     /// copied to a server.
     /// - Parameters:
     ///   - url: the address at which HAProxy serves the gateway.
-    ///   - node: the server of all services, which find each other only there.
-    func supabase(at url: String, on node: NodeName?) -> String {
+    ///   - nodes: the servers with HAProxy.
+    func supabase(of cluster: String, at url: String, on nodes: [NodeName]) -> String {
         guard hasSupabase else { return "" }
         let routes = String(decoding: PackageResources.kong_yml, as: UTF8.self)
             .split(separator: "\n").filter { !$0.hasPrefix("#") }
             .map { "        \($0)" }.joined(separator: "\n")
         var services = String(decoding: PackageResources.supabase_yaml, as: UTF8.self)
         if usesPublicAddresses { services.replace(#/  realtime:\n(?:    .*\n)+/#, with: "") }
-        if let node {
-            services.replace(
-                "\n    image: ", with: "\n    node: \(JSONValue.quote(node.rawValue))\n    image: ")
-        }
+        let names = nodes.map { JSONValue.quote($0.rawValue) }
+        services.replace("UPLOADS", with: uploads(of: cluster).joined(separator: "\n    "))
+        services.replace("EVERY_NODE", with: "nodes: [\(names.joined(separator: ", "))]")
+        services.replace("ONE_NODE", with: "node: \(names.first ?? "")")
         return "\n"
             + services.replacing("PUBLIC_URL", with: JSONValue.quote(url))
             .replacing("KONG_ROUTES", with: routes)

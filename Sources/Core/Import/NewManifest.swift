@@ -37,11 +37,13 @@ package struct NewManifest: Sendable {
         let desired = tree.desired
         text =
             tree.text + draft.offeredPooler(beside: desired.haproxy)
-            + draft.features.supabase(at: desired.gatewayURL, on: desired.haproxy?.nodes.first)
+            + draft.features.supabase(
+                of: name, at: desired.gatewayURL, on: desired.haproxy?.nodes ?? [])
         let wrong = ManifestDecoder.decode(Array(text.utf8), file: "manifest").problems
             .filter { $0.severity == .error }.map(\.message)
         guard wrong.isEmpty else { throw NotEmpty(problems: wrong) }
         (notes, lacksDocker) = (draft.notes, draft.lacksDocker)
+        notes += [features.uploadsNote(of: name)].compactMap(\.self)
         notes.append(
             "Spilo's PostgreSQL lacks recent security fixes. For a current one, run matriarch image build"
         )
@@ -230,7 +232,16 @@ private struct NewDraft {
             .init("replicas", min(nodes.count, 3) - 1),
             ports([("postgres", 5433), ("patroni", 8008)]),
             .init("databases", [.init(database, line: [.init("owner", "app")])]),
-            .init("roles", [.init("app", line: [password])]),
+            .init(
+                "roles",
+                [
+                    .init(
+                        "app",
+                        line: [password]
+                            + (features.hasSupabase
+                                ? [.init(key: "memberOf", value: .words([SupabaseDeveloper.role]))]
+                                : []))
+                ]),
             features.hasSupabase
                 ? .init("configuration", [.init("postgresql", [parameters])]) : nil,
         ]
@@ -308,9 +319,9 @@ private struct NewDraft {
 }
 
 extension Desired {
-    /// Where HAProxy serves Supabase's gateway, which runs on HAProxy's first server.
+    /// Where HAProxy serves Supabase's gateway. Only a DNS name survives the loss of a server.
     fileprivate var gatewayURL: String {
-        let host = haproxy?.nodes.first.flatMap(node)?.advertisedAddress ?? "localhost"
+        let host = dnsName ?? haproxy?.nodes.first.flatMap(node)?.advertisedAddress ?? "localhost"
         return "https://\(host.bracketed):\(haproxy?.gatewayPort ?? 443)"
     }
 }

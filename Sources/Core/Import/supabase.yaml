@@ -1,28 +1,37 @@
 supabase:
   publicURL: PUBLIC_URL
   rest:
+    EVERY_NODE
     image: postgrest/postgrest:v14.18
     health: { test: [CMD, postgrest, --ready] }
   auth:
+    EVERY_NODE
     image: supabase/gotrue:v2.197.0
     # Before real users sign up, set your site's URL and a mail server. See docs/supabase.md.
-    environment: { GOTRUE_SITE_URL: "http://localhost:3000", GOTRUE_MAILER_AUTOCONFIRM: true }
+    environment:
+      GOTRUE_SITE_URL: "http://localhost:3000"
+      GOTRUE_MAILER_AUTOCONFIRM: true
+      # HAProxy sets this header. Behind another proxy, name the header that has the client's address there.
+      GOTRUE_RATE_LIMIT_HEADER: X-Client-Address
     health: { path: /health }
   realtime:
+    ONE_NODE
     image: supabase/realtime:v2.148.3
     health: { path: /api/tenants/realtime-dev/health }
   storage:
     image: supabase/storage-api:v1.89.12
-    # Uploads exist only in this volume, on this node. The cluster's backups do not include them.
-    volumes: ["storage:/var/lib/storage"]
+    UPLOADS
     health: { path: /status }
   meta:
+    ONE_NODE
     image: supabase/postgres-meta:v0.100.0
     health: { path: /health }
   studio:
+    ONE_NODE
     image: supabase/studio:2026.11.02-sha-a05e7ec
     volumes: ["snippets:/app/snippets"]
   gateway:
+    EVERY_NODE
     image: kong/kong:3.9.3
     health: { test: [CMD, kong, health] }
     environment: { KONG_DECLARATIVE_CONFIG: /tmp/kong.yml }

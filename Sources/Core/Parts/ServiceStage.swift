@@ -46,10 +46,15 @@ struct ServiceStage: Stage {
             let waits = service.dependsOn.flatMap { made[$0] ?? [] } + components + renewed
             let replicas = service.dependsOn.map(MemberStage.addition)
                 .filter(draft.created.contains)
+            // One running instance is replaced at a time, so that a bad change stops at the first.
             for node in service.nodes {
                 let address = ContainerAddress(service.name, on: node)
+                let earlier =
+                    situation.observed.container(address)?.isHealthy == true
+                    ? made[service.name] ?? [] : []
                 let steps = mend(
-                    address, nil, after: base + waits + replicas, starting: draft.prepared + waits,
+                    address, nil, after: base + waits + replicas + earlier,
+                    starting: draft.prepared + waits,
                     done: .containerHealthy(address))
                 made[service.name, default: []] += steps
                 draft.services += steps

@@ -54,7 +54,9 @@ extension ContainerDifference {
         if shown.matches(text) { return true }
         let old = OnlyForNewContainers.removed(from: text)
         return shown.reveal().map { OnlyForNewContainers.removed(from: $0) == old }
-            ?? shown.matches(old)
+            ?? [old, text.with("", inPlaceOf: OnlyForNewContainers.hookEntry)].contains {
+                shown.matches($0)
+            }
     }
 
     /// Compose gives every container the proxies of the login's ~/.docker/config.json, each in small and in
@@ -88,7 +90,7 @@ extension ContainerDifference {
         for block in ["restapi", "postgresql"] {
             var inner = fields[block]?.object ?? [:]
             inner["connect_address"] = nil
-            for (name, value) in OnlyForNewContainers.cloning
+            for (name, value) in OnlyForNewContainers.patroniSettings
             where inner[name] == value && shown[block]?[name] == nil {
                 inner[name] = nil
             }

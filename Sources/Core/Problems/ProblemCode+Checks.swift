@@ -8,6 +8,7 @@ extension ProblemCode {
             .checkDataVolumes, .checkDataCorruption, .checkCrashes, .checkConnections,
             .checkWraparound, .checkLongTransactions, .checkReplicationSlots,
             .checkPostgresSupported, .checkMemberCertificates, .checkMigration, .checkRowSecurity,
+            .checkSupabaseAPI, .checkServicePlacement,
         ])
 
     static let checkSingleLeader = Self(
@@ -273,5 +274,27 @@ extension ProblemCode {
         remedy: """
             Run `ALTER TABLE … ENABLE ROW LEVEL SECURITY`, and create policies for the intended access. Or run \
             `REVOKE ALL ON … FROM anon, authenticated`.
+            """)
+
+    static let checkSupabaseAPI = Self(
+        "check-supabase-api", "Supabase's API answers",
+        cause: """
+            On each server with a gateway, Auth, REST, Realtime and Storage must answer a request with the anon \
+            key. Auth, REST and Realtime must refuse a request without a key.
+            """,
+        remedy: """
+            Status 502 or 503 means that the gateway cannot reach the service, or the service cannot reach the \
+            database. Status 400, 401 or 403 usually means that the anon key was not signed with the secret \
+            `jwt`. Check the logs of the gateway and the service.
+            """)
+
+    static let checkServicePlacement = Self(
+        "check-service-placement", "Services that depend on one server",
+        cause: """
+            This check never fails. It names the services that the loss of one server would stop, and uploads \
+            that have no backup.
+            """,
+        remedy: """
+            List several servers under each service's `nodes` (docs/supabase.md).
             """)
 }

@@ -4,7 +4,7 @@ extension ProblemCode {
         codes: [
             .parameterDecreaseMixed, .configurationNeedsLeader, .slotsNeedWalLevel,
             .slotsKeyConflict, .hbaBlocksReplication, .hbaBlocksHaproxy, .supabaseNoMailServer,
-            .supabaseNoPublicUrl, .supabasePlainGateway, .supabaseStudioPassword,
+            .supabaseNoPublicUrl, .supabasePlainGateway, .supabaseStudioPassword, .supabaseUploads,
         ])
 
     static let parameterDecreaseMixed = Self(
@@ -120,5 +120,15 @@ extension ProblemCode {
         remedy: """
             Under `supabase.studio.environment`, either remove `POSTGRES_USER_READ_WRITE`, or set \
             `POSTGRES_PASSWORD` to the password of that role.
+            """)
+
+    static let supabaseUploads = Self(
+        "supabase-uploads-unprotected", "Supabase's uploads have one copy and no backup",
+        cause: """
+            Storage keeps uploaded files on one server's disk. Neither replication nor the cluster's backups \
+            include them.
+            """,
+        remedy: """
+            Back up that volume yourself, or keep the uploads in object storage (docs/supabase.md).
             """)
 }

@@ -29,14 +29,18 @@ enum OnlyForNewContainers {
 
     /// Spilo's own way to copy a leader waits for its next checkpoint, which is spread over minutes, and
     /// then for the WAL archive: for ever where that fails.
-    static let cloning: [String: JSONValue] = [
+    static let patroniSettings: [String: JSONValue] = [
+        "before_stop": .string(LogicalConsumers.hook),
         "create_replica_method": .array([.string("basebackup")]),
         "basebackup": .array([.object(["checkpoint": .string("fast")])]),
     ]
 
+    static let hookEntry = #""before_stop":"\#(LogicalConsumers.hook)","#
+
     /// The same as it stands in a SPILO_CONFIGURATION, whose keys are sorted, and between quotes.
     private static let words = [
-        #""basebackup":[{"checkpoint":"fast"}],"#, #","create_replica_method":["basebackup"]"#,
+        hookEntry, #""basebackup":[{"checkpoint":"fast"}],"#,
+        #","create_replica_method":["basebackup"]"#,
     ].flatMap { [$0, $0.replacing("\"", with: "\\\"")] }
 
     /// A text of settings, or a file in which it stands between quotes, as an older version wrote it.

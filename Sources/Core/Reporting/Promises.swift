@@ -10,10 +10,16 @@ extension Look {
         // A cluster that is declared for one server promises no more.
         if topology.desired.postgres.replicas > 0 { promises.append(replication) }
         if let setting = StrictMode.setting(in: observed.configuration?.value) {
+            let name = "a replica confirms commits"
             promises.append(
-                promise(
-                    code: .checkSynchronousCommit, "a replica confirms commits",
-                    without: [.cluster], .known(setting)))
+                health.foreignConfirmation.map {
+                    Promise(
+                        code: .checkSynchronousCommit, name, .broken, $0,
+                        remedy: "see matriarch status")
+                }
+                    ?? promise(
+                        code: .checkSynchronousCommit, name,
+                        without: [.cluster], .known(setting)))
         }
         if topology.desired.postgres.replicas > 0 {
             let successor = successors.ready.first.map { "\($0), \(lag(of: $0)) behind" }
@@ -31,13 +37,13 @@ extension Look {
         promises += zoneChecks + [distanceCheck].compactMap(\.self)
         promises += topology.desired.components.all.flatMap { $0.promises(self) }
         promises += topology.desired.services.map(works) + [declared()]
-        return promises + kept + [fixes, certificates].compactMap(\.self)
+        return promises + kept + [fixes, certificates, singleServerCheck].compactMap(\.self)
     }
 
     /// Those that have to be tried on a server, by their names.
     package func trials() -> [Trial: Question<Promise>] {
         let all =
-            [dnsTrials, largePacketTrials, rowSecurityTrials]
+            [dnsTrials, largePacketTrials, rowSecurityTrials, apiTrials]
             + topology.desired.components.all.map { $0.trials(self) }
         return all.reduce(into: [:]) { $0.merge($1) { $1 } }
     }

@@ -201,6 +201,7 @@ class GatewayTests(unittest.TestCase):
             self.check(path, {}, target, None, at)
 
     def test_the_dashboard_asks_for_a_login(self):
+        self.check("/project/default", {}, 401, method="OPTIONS")
         self.check("/project/default", {}, 401)
         self.check("/.well-known/project", {}, 401)
         self.check("/project/default", {"authorization": "Basic YWRhOng="}, 401)

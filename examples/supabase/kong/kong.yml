@@ -71,7 +71,10 @@ plugins:
             return refuse(403, "this is closed")
           end
           -- CORS preflight requests carry no API key; the cors plugin answers them.
-          if kong.request.get_method() == "OPTIONS" then return end
+          if kong.request.get_method() == "OPTIONS"
+            and is("/auth/v1/", "/rest/v1/", "/realtime/v1/", "/storage/v1/", "/functions/v1/") then
+            return
+          end
           -- Users reach these paths from an email link or another service, without an API key.
           if is("/auth/v1/verify", "/auth/v1/callback", "/auth/v1/authorize", "/auth/v1/.well-known/",
             "/auth/v1/sso/saml/acs", "/auth/v1/sso/saml/metadata",

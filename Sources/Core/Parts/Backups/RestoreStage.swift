@@ -114,12 +114,36 @@ struct RestoreStage: Stage {
     private func follow(_ members: [PlacedMember], _ order: ColdStart, hasBackup: Bool) {
         var order = order
         order.follow(members, because: "it copies the restored data")
+        if draft.steps.contains(where: { $0.action.task is RestoreData })
+            || !RecordRestore.nodes(in: situation.observed).isEmpty
+        {
+            restartSupabase(after: order.after)
+        }
         draft.removeRestoreRecords()
         guard !hasBackup else { return }
         draft.add(
             "backup", .task(MakeBackup()),
             because: [.missing("the restored data has not been backed up yet")],
             after: order.after, done: .commandSucceeded, limit: MakeBackup.limit)
+    }
+
+    /// The services migrate and read their schemas only when they start.
+    private func restartSupabase(after: [StepID]) {
+        for service in [.auth, .rest, .realtime, .storage].compactMap(situation.desired.service) {
+            for address in service.nodes.map({ ContainerAddress(service.name, on: $0) })
+            where situation.observed.container(address)?.state == .running {
+                draft.add(
+                    "restart:\(address.service)@\(address.node)",
+                    .container(.restart, address, .service),
+                    because: [
+                        .topology(
+                            "the restored database may have an older schema"
+                                + (service.kind == .storage
+                                    ? "; uploaded files are not restored" : ""))
+                    ],
+                    after: after, done: .commandSucceeded)
+            }
+        }
     }
 
     /// What is committed until a member stops gets to the store by itself. From there one can come back to

@@ -112,6 +112,7 @@ package struct HAProxy: Component {
         let careful = nodes.filter { asksForTLS($0, topology) }
         let isMixed =
             !careful.isEmpty && careful.count < nodes.count || topology.desired.zones.count > 1
+            || GatewayRoutes.dependOnServer(in: topology.desired)
         return (isMixed ? nodes : Array(nodes.prefix(1))).map { node in
             FileSpec(
                 path: Self.configurationPath,
@@ -126,7 +127,8 @@ package struct HAProxy: Component {
     func text(on node: NodeName, _ topology: Topology) -> ProxyText {
         ProxyText(
             proxy: self, topology: topology, asksForTLS: asksForTLS(node, topology),
-            zone: topology.desired.zones.count > 1 ? topology.desired.node(node)?.zone : nil)
+            zone: topology.desired.zones.count > 1 ? topology.desired.node(node)?.zone : nil,
+            node: node)
     }
 
     /// Clients from elsewhere than private networks.

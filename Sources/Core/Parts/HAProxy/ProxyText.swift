@@ -8,6 +8,7 @@ struct ProxyText {
     let asksForTLS: Bool
     /// The zone of this HAProxy's server; `nil` unless the cluster has several.
     let zone: String?
+    let node: NodeName
 
     var text: String {
         let settings = settings
@@ -81,19 +82,7 @@ struct ProxyText {
 
     /// Kong and Envoy need no certificate of their own by this, and no restart for a new one.
     private var gateway: String {
-        guard let port = proxy.gatewayPort else { return "" }
-        return """
-
-            # Supabase's gateway on this server.
-            listen gateway
-              mode http
-              bind *:\(port)\(encrypted)
-              timeout http-request 30s
-              option forwardfor
-              http-request set-header X-Forwarded-Proto https
-              server gateway gateway:\(SupabaseKind.gateway.facts.port)
-
-            """
+        GatewayRoutes(desired: topology.desired, node: node).text(encryption: encrypted)
     }
 
     private func head(resolvingNames: Bool) -> String {

@@ -112,8 +112,10 @@ struct Probe {
         case .gateway where !image.isEnvoy: return nil
         case .gateway, .functions:
             // bash alone, which opens connections by itself.
+            // Envoy refuses HTTP/1.0.
+            let version = kind == .gateway ? #"1.1\r\nHost: localhost\r\nConnection: close"# : "1.0"
             let ask =
-                "exec 3<>/dev/tcp/127.0.0.1/\(port) && printf 'GET \(path) HTTP/1.0\\r\\n\\r\\n' >&3"
+                "exec 3<>/dev/tcp/127.0.0.1/\(port) && printf 'GET \(path) HTTP/\(version)\\r\\n\\r\\n' >&3"
             return ["CMD", "bash", "-c", "\(ask) && head -n 1 <&3 | grep -q ' 200'"]
         case .meta, .studio:
             let script =

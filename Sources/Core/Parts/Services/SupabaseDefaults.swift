@@ -77,6 +77,8 @@ extension SupabaseKind {
         case .gateway:
             [
                 "KONG_DATABASE": "off", "KONG_DNS_ORDER": "LAST,A,CNAME",
+                // Docker's DNS answers last ten minutes, but a recreated service can have another address.
+                "KONG_DNS_VALID_TTL": "5", "KONG_DNS_NOT_FOUND_TTL": "1",
                 // Headers with long tokens, and answers to long queries, are 502 with Kong's own.
                 "KONG_NGINX_PROXY_PROXY_BUFFER_SIZE": "160k",
                 "KONG_NGINX_PROXY_PROXY_BUFFERS": "64 160k",

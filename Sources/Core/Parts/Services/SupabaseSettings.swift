@@ -68,6 +68,14 @@ private struct Misfit {
                 && gateway.environment["DASHBOARD_PASSWORD"] != nil
                 && desired.components[TLS.self] != nil && desired.haproxy?.gatewayPort == nil
         },
+        Misfit(
+            .realtime,
+            "confirms commits while no replica is streaming, which defeats strict synchronous mode",
+            hint:
+                "alert on synchronous-standby-missing, and stop Realtime while no replica is available"
+        ) { _, desired in
+            StrictMode.setting(in: desired.postgres.configuration) == StrictMode.ofPatroni
+        },
         withoutKeys(.storage, "JWT_JWKS"), withoutKeys(.realtime, "API_JWT_JWKS"),
         withoutKeys(.rest, "PGRST_JWT_SECRET"),
     ]

@@ -3,6 +3,11 @@
 extension AdviceStage {
     func addSupabase() {
         let desired = situation.desired
+        if let uploads = desired.unprotectedUploads {
+            draft.advise(
+                code: .supabaseUploads, "\(uploads). Keep them in object storage (docs/supabase.md)"
+            )
+        }
         // GoTrue takes a mail client that sends nothing, and waits for people to follow the link in the mail.
         let ways = [
             "GOTRUE_SMTP_HOST", "GOTRUE_MAILER_AUTOCONFIRM", "GOTRUE_HOOK_SEND_EMAIL_ENABLED",

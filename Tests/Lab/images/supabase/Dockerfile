@@ -3,7 +3,7 @@
 # healthy while a query through that connection works.
 FROM matriarch-lab/services:trixie AS stand-in
 COPY stand-in.py /usr/local/bin/stand-in
-COPY tools/ /usr/local/bin/
+COPY replication_client.py tools/ /usr/local/bin/
 # By which names the real images start.
 RUN mkdir -p /app/bin \
  && ln -s /usr/local/bin/stand-in /usr/local/bin/auth \

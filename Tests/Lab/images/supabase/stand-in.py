@@ -3,19 +3,23 @@
 
 It listens where the service listens and connects with the variables that the service reads. It
 answers 200 while a query works, else 503 with the reason, and never ends because of the database.
+Realtime also streams from a replication slot, and PostgREST listens for schema changes.
 """
 
 import json
 import os
+import select
 import signal
 import sys
 import threading
+import time
 import urllib.error
 import urllib.parse
 import urllib.request
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import psycopg2
+import replication_client
 import yaml
 
 SERVICE = os.environ["STAND_IN_FOR"]
@@ -28,6 +32,10 @@ PORT_VARIABLES = {"rest": "PGRST_SERVER_PORT", "auth": "GOTRUE_API_PORT", "realt
 ROUTES = {"/auth/v1": "http://auth:9999", "/rest/v1": "http://rest:3000",
           "/realtime/v1": "http://realtime:4000", "/storage/v1": "http://storage:5000",
           "/pg": "http://meta:8080"}
+# The real services' responses to the requests of `matriarch verify`.
+RESPONSES = {("auth", "/settings"): (200, {"disable_signup": False}), ("storage", "/bucket"): (200, []),
+             ("rest", "/matriarch_no_such_table"): (404, {"code": "PGRST205"}),
+             ("realtime", "/api/ping"): (200, {"message": "Success"})}
 LIBPQ = {"sslmode", "connect_timeout", "application_name", "options", "target_session_attrs"}
 
 
@@ -135,7 +143,11 @@ class Handler(BaseHTTPRequestHandler):
             self.reply(403, {"error": "no bearer token"})
         else:
             try:
-                self.reply(200, DATABASE.ask())
+                facts = DATABASE.ask()
+                if known := RESPONSES.get((SERVICE, self.path)):
+                    self.reply(known[0], body=json.dumps(known[1]).encode())
+                else:
+                    self.reply(200, {**facts, "client": self.headers.get("X-Client-Address")})
             except psycopg2.Error as error:
                 self.reply(503, {"error": str(error).strip()})
 
@@ -143,6 +155,10 @@ class Handler(BaseHTTPRequestHandler):
     do_POST = do_GET
 
     def gateway(self):
+        key = os.environ.get("SUPABASE_ANON_KEY")
+        if key and self.path.startswith(("/auth/v1/", "/rest/v1/", "/realtime/v1/")) and self.headers.get("apikey") != key:
+            self.reply(401, {"error": "no API key"})
+            return
         routes = declared_routes()
         for prefix in sorted(routes, key=len, reverse=True):
             if prefix and (self.path + "/").startswith(prefix + "/"):
@@ -151,7 +167,7 @@ class Handler(BaseHTTPRequestHandler):
         self.reply(200, {"routes": sorted(routes)})
 
     def forward(self, url):
-        headers = {k: v for k, v in self.headers.items() if k.lower() in ("authorization", "apikey")}
+        headers = {k: v for k, v in self.headers.items() if k.lower() in ("authorization", "apikey", "x-client-address")}
         try:
             with urllib.request.urlopen(urllib.request.Request(url, headers=headers), timeout=8) as r:
                 self.reply(r.status, body=r.read())
@@ -176,7 +192,33 @@ class Handler(BaseHTTPRequestHandler):
             super().log_request(code, size)
 
 
+def listen():
+    connection = psycopg2.connect(**target(), application_name="PostgREST listener")
+    connection.autocommit = True
+    connection.cursor().execute("LISTEN pgrst")
+    while select.select([connection], [], []):
+        connection.poll()
+        while connection.notifies:
+            print(f"notified: {connection.notifies.pop().payload}", file=sys.stderr)
+
+
+def stream():
+    replication_client.stream(psycopg2.extensions.make_dsn(**target()), "supabase_realtime_messages_replication_slot_")
+
+
+def repeat(session):
+    while True:
+        try:
+            session()
+        except psycopg2.Error:
+            pass
+        time.sleep(2)
+
+
 def main():
+    session = {"rest": listen, "realtime": stream}.get(SERVICE)
+    if session and os.environ.get("PGRST_DB_CHANNEL_ENABLED") != "false":
+        threading.Thread(target=repeat, args=[session], daemon=True).start()
     # As the first process of a container it would ignore both.
     for number in (signal.SIGTERM, signal.SIGQUIT):
         signal.signal(number, lambda *_: os._exit(0))

@@ -68,7 +68,7 @@ struct GiveRoles: CatalogTask {
         let (roles, marks) = (desired.postgres.catalog.roles, PasswordMarks(blueprint))
         let groups = Set(changes.flatMap(\.joins))
             .filter { Catalog.database(of: $0) != nil }
-        var sql = "BEGIN;\n"
+        var sql = SupabaseDeveloper.statements(for: changes, in: desired) + "BEGIN;\n"
         for name in groups.sorted() + changes.map(\.name) {
             sql += SQL.run(
                 "CREATE ROLE \(SQL.identifier(name))",

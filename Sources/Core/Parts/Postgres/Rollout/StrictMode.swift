@@ -12,7 +12,12 @@ struct StrictMode {
         // One that did not answer here may be there for the leader.
         let followers = health.leading?.answer?.replication ?? [:]
         copies.formUnion(
-            followers.filter { $0.value.state == "streaming" }.keys.map { MemberName($0) })
+            followers.filter { $0.value.state == "streaming" }.keys.map { MemberName($0) }
+                .filter {
+                    health.isMember($0)
+                        || Self.setting(in: health.observed.configuration?.value)
+                            == Self.standbyNames
+                })
     }
 
     /// - Parameter member: taken down.
@@ -55,6 +60,24 @@ struct StrictMode {
 }
 
 extension ClusterHealth {
+    fileprivate func isMember(_ name: MemberName) -> Bool {
+        members[name] != nil
+            || observed.views.values.contains {
+                $0.value?.members.contains { $0.name == name } == true
+            }
+    }
+
+    /// Without a replica, Patroni's strict mode lets any replication client confirm commits.
+    var foreignConfirmation: String? {
+        guard Rules.synchronousStandbys(observed.configuration?.value) > 0 else { return nil }
+        let clients = (leading?.answer?.replication ?? [:]).filter {
+            ["sync", "quorum"].contains($0.value.syncState) && !isMember(MemberName($0.key))
+        }
+        return clients.keys.min().map {
+            "the replication client \($0.cut(toBytes: 64).printable) confirms commits instead of a replica, so new rows exist on only one server"
+        }
+    }
+
     /// For what nobody can write though a member leads; `nil` where that is not so.
     var whyWritesWait: String? {
         guard let leader, leading?.serves == true,

@@ -54,7 +54,7 @@ struct LocalSettings: Codable, Equatable {
         var fields = settings.object ?? [:]
         fields["tags"] = nil
         var postgres = fields["postgresql"]?.object ?? [:]
-        for key in ["pg_hba", "pg_ident"] + OnlyForNewContainers.cloning.keys
+        for key in ["pg_hba", "pg_ident"] + OnlyForNewContainers.patroniSettings.keys
         where new["postgresql"]?[key] != nil {
             postgres[key] = nil
         }

@@ -135,7 +135,7 @@ extension ContainerBuilder {
             }
             restAPI["authentication"] = .object(login)
         }
-        var postgres = OnlyForNewContainers.cloning
+        var postgres = OnlyForNewContainers.patroniSettings
         var fields: [String: JSONValue] = ["restapi": .object(restAPI)]
         if kept.hasLogVolume {
             let place = JSONValue.object(["waldir": .string(Spilo.paths.walVolume + "/pg_wal")])

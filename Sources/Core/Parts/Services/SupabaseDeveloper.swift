@@ -1,0 +1,39 @@
+/// The privileges of a role that builds a Supabase application, like those of `postgres` in Supabase's cloud. They
+/// are granted once, when a declared role joins the group, so that privileges which are revoked later stay revoked.
+enum SupabaseDeveloper {
+    static let role = "supabase_privileged_role"
+
+    /// SQL for the database `postgres`. It precedes the change of the memberships, so an interrupted apply repeats it.
+    static func statements(for changes: [RoleChange], in desired: Desired) -> String {
+        let changes = changes.filter { $0.joins.contains(role) || $0.leaves.contains(role) }
+        guard desired.hasSupabase, !changes.isEmpty else { return "" }
+        var sql = DatabaseText.connect(to: desired.postgres.database) + "BEGIN;\n"
+        if changes.contains(where: { $0.joins.contains(role) }) {
+            sql += String(decoding: PackageResources.supabase_developer_sql, as: UTF8.self)
+        }
+        for change in changes {
+            let name = DatabaseText.identifier(change.name)
+            sql += DatabaseText.run(
+                "CREATE ROLE \(name)", where: "to_regrole(\(DatabaseText.literal(name))) IS NULL")
+            for kind in ["TABLES", "SEQUENCES", "FUNCTIONS"] {
+                let grant =
+                    change.joins.contains(role)
+                    ? "GRANT ALL ON \(kind) TO" : "REVOKE ALL ON \(kind) FROM"
+                sql +=
+                    "ALTER DEFAULT PRIVILEGES FOR ROLE \(name) IN SCHEMA public \(grant) anon, authenticated, service_role;\n"
+            }
+        }
+        return sql + "COMMIT;\n" + DatabaseText.connect(to: "postgres")
+    }
+
+    static func impacts(of change: RoleChange, in situation: Situation) -> [Impact] {
+        guard situation.desired.hasSupabase, !situation.isFirstStart, change.joins.contains(role)
+        else { return [] }
+        return [
+            Impact(
+                .accessGained,
+                "the role \(change.name) controls Supabase's users and files, and anon can use the tables that it creates in public from now on",
+                requires: .privilegedRole)
+        ]
+    }
+}

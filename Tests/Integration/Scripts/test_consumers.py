@@ -1,0 +1,62 @@
+#!/usr/bin/python3
+"""A logical replication consumer neither keeps PostgreSQL from stopping, nor loses a change."""
+
+import os
+import shlex
+import subprocess
+import sys
+import threading
+import unittest
+
+import psycopg2.extras
+from test_migration import PARTS, start_server, until
+
+sys.path.insert(0, str(PARTS.parents[2] / "Tests/Lab/images/supabase"))
+import replication_client  # noqa: E402
+
+ROLLOUT = PARTS / "Postgres/Rollout"
+
+
+class ConsumerTests(unittest.TestCase):
+    def setUp(self):
+        self.server = server = start_server("CLUSTER_PROGRAMS")
+        self.addCleanup(server.stop)
+        self.data = server.folder + "/data"
+        self.variables = {"PATH": f"{server.programs}:{os.environ['PATH']}", "PGHOST": server.folder, "PGDATA": self.data}
+        server.sql("postgres", "create table film (id int)", "create publication supabase_realtime")
+        self.address = f"host={server.folder} user=postgres"
+        threading.Thread(target=replication_client.stream, args=[self.address, "realtime"], daemon=True).start()
+        until(lambda: server.sql("postgres", "select state from pg_stat_replication") == "streaming")
+
+    def add_stalled_consumer(self):
+        connection = psycopg2.connect(self.address, connection_factory=psycopg2.extras.LogicalReplicationConnection)
+        self.addCleanup(connection.close)
+        self.cursor = connection.cursor()
+        self.cursor.create_replication_slot("kept", output_plugin="test_decoding")
+        self.server.sql("postgres", "alter system set wal_sender_timeout = 0", "select pg_reload_conf()")
+        self.cursor.start_replication("kept")
+        self.server.sql("postgres", "insert into film values (7)")
+
+    def expect_restart(self):
+        self.server.run("pg_ctl", "-D", self.data, "-l", self.server.folder + "/log", "restart")
+        self.assertIn("id[integer]:7", self.server.sql("postgres", "select data from pg_logical_slot_get_changes('kept', null, null)"))
+
+    def test_the_stand_in_for_realtime_holds_up_a_shutdown(self):
+        with self.assertRaisesRegex(RuntimeError, "does not shut down"):
+            self.server.run("pg_ctl", "-D", self.data, "-t", "3", "stop")
+
+    def test_patronis_hook_ends_the_consumers(self):
+        self.add_stalled_consumer()
+        hook = shlex.split((ROLLOUT / "before_stop.txt").read_text())
+        until(lambda: subprocess.call(hook, env=self.variables) == 0)
+        self.expect_restart()
+
+    def test_the_watcher_ends_the_consumers(self):
+        self.add_stalled_consumer()
+        with subprocess.Popen(["sh", "-x", ROLLOUT / "end_consumers.sh"], env=self.variables, stderr=subprocess.PIPE, text=True) as watcher:
+            next(line for line in watcher.stderr if "sleep 1" in line)
+            self.expect_restart()
+
+
+if __name__ == "__main__":
+    unittest.main()
