@@ -12,6 +12,7 @@ extension Hazard {
             case .openPorts, .privilegedRole: .accessGained
             case .endSessions, .sourceSubscribers: .serviceInterruption
             case .singleCopy, .backupKey, .unfinished: .reducedProtection
+            case .extensionUpdate: .irreversible
             case .replicaIdentity: .lowerLimits
             }
         return kind.map { Impact($0, meaning, requires: self) }
@@ -118,6 +119,11 @@ extension Hazard {
             (
                 "A publication FOR ALL TABLES in the source also sends the migration's own tables.",
                 "First run the statements that the plan shows on each subscriber."
+            )
+        case .extensionUpdate:
+            (
+                "At every promotion, Spilo updates TimescaleDB and PostGIS to the versions in its image.",
+                "Try the image on a staging cluster, and choose a time at which sessions may end."
             )
         case .noRollback:
             (

@@ -32,6 +32,8 @@ package enum Hazard: String, Hashable, Sendable, CaseIterable, Comparable {
     case sourceLogins = "source-logins"
     /// Subscribers of a migration's source receive a table that they may not have.
     case sourceSubscribers = "source-subscribers"
+    /// Spilo may update an extension that applications use, which cannot be reverted.
+    case extensionUpdate = "extension-update"
     /// The source of a migration does not follow the cluster after the cutover.
     case noRollback = "no-rollback"
     /// A role gains access to other roles' data, or a way to become a superuser.
@@ -70,6 +72,7 @@ extension Hazard {
         case .replicaIdentity: "updates of tables without a key get slower and write more WAL"
         case .sourceLogins: "a pooler that stores the source's SCRAM secrets can no longer log in"
         case .sourceSubscribers: "the source's logical replicas stop unless they have the new table"
+        case .extensionUpdate: "Spilo may update an extension, which rules out the old image"
         case .noRollback: "a rollback to the source loses all writes since the cutover"
         case .privilegedRole: "a role gains privileges beyond those on its own databases"
         case .openPorts: "hosts or clients that are refused today can connect"

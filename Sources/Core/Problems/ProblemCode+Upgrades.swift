@@ -105,7 +105,7 @@ extension ProblemCode {
             this one.
             """,
         remedy: """
-            Make a server that has the image reachable. Otherwise run the command in the manifest's comment on \
-            `postgres.image`, and declare the new image.
+            Make a server that has the image reachable. Otherwise run `matriarch image build` with the options \
+            in the manifest's comment, and declare the new image.
             """)
 }

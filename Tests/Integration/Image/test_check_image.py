@@ -5,7 +5,7 @@ from member import PROGRAMS, SHARED, SOURCES, Member, install, run, sql, uninsta
 
 def act(action, needs="", **parameters):
     defaults = dict(programs=str(PROGRAMS), shared=str(SHARED), updated="timescaledb pg_cron set_user", image="new", member="one",
-                    user="101", walg="yes", sorting="yes", upgrade="")
+                    user="101", walg="yes", sorting="yes", upgrade="", preloaded="set_user, pg_cron")
     return run("sh", SOURCES / "Images/check_image.sh", text=needs + "\n", action=action, **{**defaults, **parameters})
 
 
@@ -23,6 +23,7 @@ class CheckTests(Member):
         self.refuses(r"sorts text differently .* from one \(glibc 2.27\)", "collation glibc 2.27")
         self.refuses("has collation libraries that cannot be compared", "collation ")
         act("check", "collation glibc 2.27", sorting="")
+        self.refuses("lacks the library absent", needs, preloaded="pg_cron,absent")
         self.refuses("does not include PostgreSQL 18", needs, upgrade="18")
         self.refuses("has a PostgreSQL 17 that is an older release", needs + "\noption pg_later_option - shop", upgrade="17")
 

@@ -68,12 +68,10 @@ package struct BuildImage: Sendable {
     /// A server that has the declared image, and preferably not the leader's, whose clients would notice the load.
     private func builder(in look: Look) throws(UnknownName) -> NodeName {
         let leader = look.leader.flatMap(look.topology.member)?.node
-        let candidates =
-            node.map { [$0] }
-            ?? look.topology.members.map(\.node).puttingLast { $0 == leader }
-            .puttingLast {
-                look.observed.nodes[$0]?.value?.images[look.topology.desired.postgres.image] == nil
-            }
+        let image = look.topology.desired.postgres.image
+        let servers = look.topology.members.map(\.node).puttingLast { $0 == leader }
+        let preferred = servers.puttingLast { look.observed.nodes[$0]?.value?.images[image] == nil }
+        let candidates: [NodeName] = node.map { [$0] } ?? preferred
         guard
             let found = candidates.first(where: {
                 look.observed.nodes[$0]?.value?.dockerVersion != nil
@@ -130,6 +128,10 @@ package struct BuildImage: Sendable {
             check.upgrade = runner.desired.postgres.version.flatMap {
                 $0 == look.observed.leaderVersion ? nil : $0
             }
+        }
+        if needs.isEmpty {
+            runner.user.report(
+                .messages(["there is no leader, so the image is not compared with any data"]))
         }
         let script = Script(
             preluded: try check.check(for: runner.desired) + "\n", input: .plain(needs),

@@ -57,6 +57,8 @@ struct CheckImage: Action.Task, PreflightCheck {
             "user": desired.hasPrivateFiles ? "\(Spilo.owner.user)" : "",
             "walg": desired.components[Backups.self] == nil ? "" : "yes",
             "sorting": comparesCollation ? "yes" : "",
+            "preloaded": desired.postgres.spiloConfiguration["postgresql"]?["parameters"]?[
+                "shared_preload_libraries"]?.string ?? "",
             "upgrade": upgrade.map(String.init) ?? "",
         ])
         return try Self.run(parameters + Self.program("check"), in: image)

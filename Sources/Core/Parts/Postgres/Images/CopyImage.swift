@@ -27,7 +27,7 @@ struct CopyImage: Action.Task {
         return Transfer(
             output: Script(
                 preluded:
-                    "docker image inspect \(name) > /dev/null\ndocker save \(name) | gzip -1\n",
+                    "timeout 60 docker image inspect \(name) > /dev/null\ntimeout \(Self.limit.wholeSeconds) docker save \(name) | gzip -1\n",
                 limit: Self.limit),
             source: source, command: Command(summary, preluded: load, limit: Self.limit), node: node
         )

@@ -29,7 +29,9 @@ struct ExtensionUpdates: Stage {
             let update =
                 "if the image has a newer \(name), Spilo updates it in \(users.shortList) at the next promotion"
             return [
-                Impact(.irreversible, "\(update), and the old image cannot be used afterwards"),
+                Impact(
+                    .irreversible, "\(update), and the old image cannot be used afterwards",
+                    requires: .extensionUpdate),
                 Impact(
                     .serviceInterruption,
                     "\(update), "

@@ -9,7 +9,7 @@
 #   programs shared  the directories with one subdirectory for each major version
 #   updated          the extensions that Spilo updates at a promotion
 #
-# For check: image and member are names for messages. user, walg, sorting and upgrade are empty if they do not apply.
+# For check: image and member are names for messages. user, walg, sorting, preloaded and upgrade are empty if they do not apply.
 set -eu
 
 collation() {
@@ -21,7 +21,8 @@ collation() {
 }
 
 sql() { # QUERY [OPTIONS]
-    PGOPTIONS="--search_path=pg_catalog --role=none --statement_timeout=30s ${2:-}" psql -X -q -w -A -t -U postgres -c "$1" < /dev/null
+    PGOPTIONS="--search_path=pg_catalog --role=none --statement_timeout=30s --default_transaction_isolation=read\\ committed ${2:-}" \
+        psql -X -q -w -A -t -U postgres -c "$1" < /dev/null
 }
 
 in_each_database() {
@@ -58,6 +59,7 @@ needs() {
         UNION ALL SELECT 'library', probin, coalesce(extname, '-') FROM pg_proc p
             LEFT JOIN pg_depend ON (classid, objid, deptype) = (p.tableoid, p.oid, 'e') LEFT JOIN pg_extension e ON e.oid = refobjid
         WHERE p.oid >= 16384
+        UNION ALL SELECT 'library', 'timescaledb-tsl-' || extversion, extname FROM pg_extension WHERE extname = 'timescaledb'
         UNION ALL SELECT 'library', plugin, '-' FROM pg_replication_slots WHERE database = current_database()
         UNION ALL SELECT 'library', regexp_split_to_table(substring(item, '^session_preload_libraries=(.*)'), '[\", ]+'), '-'
         FROM pg_db_role_setting, unnest(setconfig) item, pg_database d WHERE datname = current_database() AND setdatabase IN (0, d.oid)
@@ -97,7 +99,11 @@ END
         for version in ${major:-} $upgrade; do
             where="for PostgreSQL $version, which the database $database uses"
             case $kind in
-            version) [ -x "$programs/$version/bin/postgres" ] || { echo "does not include PostgreSQL $version"; return; } ;;
+            version)
+                [ -x "$programs/$version/bin/postgres" ] || { echo "does not include PostgreSQL $version"; return; }
+                for library in $(echo "$preloaded" | tr ',"' '  '); do
+                    has_library "$version" "$library" || echo "lacks the library $library for PostgreSQL $version, which the manifest preloads"
+                done ;;
             library)
                 # Such an extension is updated before the upgrade, and its library may have the version in its name.
                 [ "$version" != "$major" ] && is_updated "$detail" || has_library "$version" "$name" ||

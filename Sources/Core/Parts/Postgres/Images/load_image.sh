@@ -9,7 +9,10 @@ directory=$(mktemp -d /var/tmp/matriarch-image.XXXXXX)
 trap 'rm -rf "$directory"' EXIT
 trap 'exit 1' HUP PIPE TERM
 cd "$directory" || exit 1
-timeout "$seconds" tar -xzf - --no-same-owner --no-same-permissions
+# Docker needs the same space twice more, and the data may be on this disk.
+room=$(df -Pk . | awk 'NR == 2 { print int($4 / 4096) }')
+timeout "$seconds" gzip -dc | head -c "${room}M" | tar -xf - --no-same-owner --no-same-permissions ||
+    { echo "the image arrived incomplete, or is larger than a quarter of the free space in /var/tmp ($room MiB)" >&2; exit 74; }
 configuration=blobs/sha256/$id
 [ -f "$configuration" ] || configuration=$id.json
 if [ ! -f manifest.json ] || [ ! -f "$configuration" ] || [ "$(sha256sum < "$configuration")" != "$id  -" ]; then

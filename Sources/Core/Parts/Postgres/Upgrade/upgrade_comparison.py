@@ -16,7 +16,7 @@ SIDES = ("old version", "new version")
 # Spilo recreates these schemas at every promotion.
 SPILO_SCHEMAS = "metric_helpers|zmon_utils"
 # Patroni sets the excluded parameters according to each member's role.
-SETTINGS = """select name, setting, source in ('default', 'override') as "isDefault" from pg_settings
+SETTINGS = """select name, setting, vartype, source in ('default', 'override') as "isDefault" from pg_settings
 where source <> 'client' and name !~ '^(synchronous_standby_names|primary_|recovery_|restore_command|archive_cleanup|transaction_[rid])'"""
 PROPERTIES = """
 select 'ATTRIBUTES OF ROLE ' || rolname as key, row(rolsuper, rolinherit, rolcreaterole, rolcreatedb, rolcanlogin, rolreplication,
@@ -72,6 +72,9 @@ def changed_settings(old: dict[str, Any], new: dict[str, Any]) -> list[str]:
     found = []
     for name in sorted(old.keys() & new.keys()):
         before, after = old[name], new[name]
+        # From version 15, wal_compression shows pglz for on, for example.
+        if before["vartype"] == "bool" != after["vartype"]:
+            after["setting"] = "off" if after["setting"].lower() in ("", "off", "false", "no", "0") else "on"
         if before["setting"] != after["setting"] and not (before["isDefault"] and after["isDefault"]):
             may_be_secret = re.search(r"command|\.", name)
             found.append(f"the parameter {name} has changed" + ("" if may_be_secret else f" from {before['setting']} to {after['setting']}"))

@@ -18,7 +18,7 @@ import time
 import upgrade_common as common
 import upgrade_comparison
 from upgrade_common import WORK, Failure
-from upgrade_extensions import update_extensions
+from upgrade_extensions import update_as_promotion, update_extensions
 
 CLUSTER = """
 select (select sum(pg_database_size(oid))::bigint from pg_database) as bytes,
@@ -71,6 +71,8 @@ def prepare(version: int) -> None:
         return
     if common.sql("select pg_is_in_recovery()") != "f":
         raise Failure("this member is no longer the leader")
+    # Spilo's own update may not have finished.
+    update_as_promotion()
     common.initialize(version)
     common.check(version)
     upgrade_comparison.remember(version)
