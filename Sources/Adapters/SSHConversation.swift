@@ -28,7 +28,7 @@ extension SSHNodes {
         let (reading, writing) = (ends[0], ends[1])
         async let complaint = send(transfer, to: writing, progress: progress)
         var result: CommandResult
-        do throws(NoAnswer) {
+        do {
             // This ends the sender too.
             defer { Glibc.close(reading) }
             result = try await self.result(

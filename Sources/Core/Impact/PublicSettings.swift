@@ -36,12 +36,16 @@ enum PublicSettings {
                 String(text[$0.upperBound...].prefix(while: \.isNumber))
             }
         }
+        let forwarded = SupabaseKind.allCases.map(\.rawValue).filter {
+            text.holds("\nbackend remote_\($0)\n")
+        }
         return [
             "maxConnections": number(after: "mode tcp\n  maxconn "),
             "maxReadLag": number(after: "?lag="),
             "ports.write": number(after: "frontend write\n  bind *:"),
             "ports.read": number(after: "frontend read\n  bind *:"),
             "requiresTLS": text.holds(ProxyText.refusal) ? "true" : nil,
+            "forwardedAPIs": forwarded.isEmpty ? nil : forwarded.joined(separator: ", "),
             "edited": ProxyText.isUnedited(text) ? nil : "true",
         ].compactMapValues(\.self)
     }

@@ -26,6 +26,11 @@ package struct NewFeatures: Sendable {
         /// The variables that hold the S3 credentials.
         package static let variables = ["BACKUP_ACCESS_KEY", "BACKUP_SECRET_KEY"]
 
+        /// Supabase's Storage allows no slash in this name.
+        func uploadsDirectory(of cluster: String) -> String {
+            (prefix.map { $0.replacing("/", with: "-") + "-" } ?? "") + "\(cluster)-uploads"
+        }
+
         /// Parses `s3://BUCKET` or `s3://BUCKET/PREFIX`.
         package init?(url: String) {
             let parts = url.dropFirst("s3://".count).split(separator: "/")
@@ -100,7 +105,7 @@ package struct NewFeatures: Sendable {
         // Storage puts its tenant's name in front of every object's key.
         let variables: KeyValuePairs<String, String?> = [
             "STORAGE_BACKEND": "s3", "GLOBAL_S3_BUCKET": storage.bucket,
-            "TENANT_ID": "\(cluster)-uploads",
+            "TENANT_ID": storage.uploadsDirectory(of: cluster),
             "REGION": storage.region ?? "us-east-1", "GLOBAL_S3_ENDPOINT": storage.endpoint,
             "GLOBAL_S3_FORCE_PATH_STYLE": storage.endpoint == nil ? nil : "true",
             "AWS_ACCESS_KEY_ID": storage.usesIAMRole ? nil : "${secret.backup-access-key}",
@@ -120,7 +125,7 @@ package struct NewFeatures: Sendable {
                 "Supabase's uploads have one copy and no backup. With --backups, they go to object storage"
         }
         return
-            "Supabase's uploads go to s3://\(storage.bucket)/\(cluster)-uploads. Before production, give Storage"
+            "Supabase's uploads go to s3://\(storage.bucket)/\(storage.uploadsDirectory(of: cluster)), which verify does not test. Give Storage"
             + " S3 credentials of its own, because those of the backups can delete backups"
     }
 

@@ -35,11 +35,12 @@ class ConsumerTests(unittest.TestCase):
         self.cursor.create_replication_slot("kept", output_plugin="test_decoding")
         self.server.sql("postgres", "alter system set wal_sender_timeout = 0", "select pg_reload_conf()")
         self.cursor.start_replication("kept")
-        self.server.sql("postgres", "insert into film values (7)")
+        self.server.sql("postgres", "insert into film select generate_series(1, 100000)")
 
     def expect_restart(self):
         self.server.run("pg_ctl", "-D", self.data, "-l", self.server.folder + "/log", "restart")
-        self.assertIn("id[integer]:7", self.server.sql("postgres", "select data from pg_logical_slot_get_changes('kept', null, null)"))
+        self.assertEqual(self.server.sql("postgres", "select count(*) from pg_logical_slot_get_changes('kept', null, null) where data ~ 'INSERT'"),
+                         "100000")
 
     def test_the_stand_in_for_realtime_holds_up_a_shutdown(self):
         with self.assertRaisesRegex(RuntimeError, "does not shut down"):

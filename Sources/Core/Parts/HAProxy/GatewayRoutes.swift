@@ -20,20 +20,11 @@ struct GatewayRoutes {
         return desired.nodes.filter { node in lists.allSatisfy { $0?.contains(node.name) == true } }
     }
 
-    /// The services that this server lacks, each with the condition for its requests.
-    private var remote: [(kind: SupabaseKind, condition: String)] {
-        guard Self.dependOnServer(in: desired) else { return [] }
-        let apis: [SupabaseKind] = [.auth, .rest, .realtime, .storage, .functions]
-        let paths = apis.map { "/\($0.rawValue)/v1/" }
-        let rules: [(kind: SupabaseKind, condition: String)] =
-            zip(apis, paths).map { ($0, " if { path_beg \($1) }") } + [
-                (
-                    .studio,
-                    " unless { path_beg \(paths.joined(separator: " ")) /.well-known/ /healthz }"
-                ), (.gateway, ""),
-            ]
-        return rules.filter {
-            let names = servers(of: $0.kind).map(\.name)
+    /// The APIs that this server's gateway lacks. Studio is not among them, so its placement limits who can reach it.
+    private var remote: [SupabaseKind] {
+        guard servers(of: .gateway).contains(where: { $0.name == node }) else { return [] }
+        return [.auth, .rest, .realtime, .storage, .functions].filter {
+            let names = servers(of: $0).map(\.name)
             return !names.isEmpty && !names.contains(node)
         }
     }
@@ -46,11 +37,11 @@ struct GatewayRoutes {
             == Template(Self.clientHeader)
         let rules =
             (limitsRequests ? ["http-request set-header \(Self.clientHeader) %[src]"] : [])
-            + remote.map { "use_backend remote_\($0.kind.rawValue)\($0.condition)" }
+            + remote.map { "use_backend remote_\($0) if { path_beg /\($0)/v1/ }" }
         let authorities = CertificateFile.authorities(of: .haproxy).inside
-        let backends = remote.map { route in
-            "\nbackend remote_\(route.kind.rawValue)\n  mode http\n"
-                + servers(of: route.kind).map {
+        let backends = remote.map { kind in
+            "\nbackend remote_\(kind)\n  mode http\n"
+                + servers(of: kind).map {
                     "  server \($0.name) \(Endpoint($0.advertisedAddress, port).authority) ssl verify required ca-file \(authorities)\n"
                 }.joined()
         }

@@ -192,6 +192,10 @@ struct MigrationPreflight {
                 "run ALTER DOMAIN … VALIDATE CONSTRAINT, or updating an invalid row stops replication",
                 survey.start?.unvalidatedDomains
             ),
+            (
+                "the API's role anon can use every table that these roles create in the cluster later",
+                survey.start?.openDefaults
+            ),
             ("generated columns are computed again", survey.start?.generatedColumns),
             ("a rollback does not refresh the views of other owners", survey.start?.unownedViews),
         ]

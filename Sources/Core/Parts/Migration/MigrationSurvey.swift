@@ -57,6 +57,8 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
     struct Start: Equatable, Sendable, Codable {
         var roleDifferences: [String]
         var unvalidatedDomains: [String]
+        /// The cluster's roles whose new objects are open to anon.
+        var openDefaults: [String]
         var copiedSettings: [String]
         var omittedSettings: [String]
         var attachments: [String]

@@ -127,7 +127,8 @@ class Schemas:
     def is_clusters_own(self, grant: Grant, access: Access) -> bool:
         """Whether the cluster may have this privilege although the source does not. None of them opens a migrated table."""
         if access.target.startswith("NEW "):
-            return bool(self.is_superuser.get(access.owner)) or grant.role in ("anon", "authenticated", "service_role")
+            return bool(self.is_superuser.get(access.owner)) or access.target.endswith(" IN public") and grant.role in (
+                "anon", "authenticated", "service_role")
         return access.target in ("DATABASE", "SCHEMA public", "SCHEMA extensions") and (
             access.target == "SCHEMA extensions" or grant.role not in self.targets.values() or bool(SERVICE_ROLE.match(grant.role)))
 

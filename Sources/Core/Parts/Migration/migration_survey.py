@@ -45,6 +45,8 @@ def survey_start(migration: Migration) -> dict[str, Any]:
               == [True, False] and "PRIVILEGES ON DATABASE" not in schemas.accepted]
     return dict(
         roleDifferences=[*schemas.role_differences(is_loaded=False).values(), *closed],
+        openDefaults=cluster.column("""select distinct rolname from pg_default_acl join pg_roles r on r.oid = defaclrole, aclexplode(defaclacl)
+            where grantee = to_regrole('anon') and not rolsuper order by 1"""),
         unvalidatedDomains=source.column("select distinct contypid::regtype::text from pg_constraint where contypid <> 0 and not convalidated"),
         copiedSettings=sorted({setting_key(*key) for key in carried} - schemas.accepted), omittedSettings=omitted + server_settings(migration),
         newOwner=None if schemas.targets.get(owner) == schemas.owner else schemas.owner,

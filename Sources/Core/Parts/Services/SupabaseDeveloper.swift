@@ -1,5 +1,5 @@
 /// The privileges of a role that builds a Supabase application, like those of `postgres` in Supabase's cloud. They
-/// are granted once, when a declared role joins the group, so that privileges which are revoked later stay revoked.
+/// are granted only when a declared role joins the group, so an ordinary apply does not restore what was revoked.
 enum SupabaseDeveloper {
     static let role = "supabase_privileged_role"
 
@@ -32,7 +32,7 @@ enum SupabaseDeveloper {
         return [
             Impact(
                 .accessGained,
-                "the role \(change.name) controls Supabase's users and files, and anon can use the tables that it creates in public from now on",
+                "the role \(change.name) and any other members of \(role) control Supabase's users and files, and anon can use the tables that \(change.name) creates in public from now on",
                 requires: .privilegedRole)
         ]
     }

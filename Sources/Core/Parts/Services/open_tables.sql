@@ -5,7 +5,7 @@ SELECT json_build_object(
 FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, to_regrole('anon') anon, format('%I.%I', nspname, relname) name
 WHERE relkind IN ('r', 'p', 'f', 'v', 'm') AND NOT relrowsecurity
   AND coalesce(reloptions::text, '') !~* 'security_invoker=(t|y|on|1)'
-  AND nspname !~ '^(pg_.*|information_schema|metric_helpers|matriarch_migration|_?realtime|storage|supabase_functions)$'
+  AND nspname !~ '^(pg_.*|information_schema|metric_helpers|matriarch_migration|_?realtime|supabase_functions)$'
   AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (c.tableoid, c.oid, 'e'))
   AND has_schema_privilege(anon, n.oid, 'USAGE')
   AND (has_any_column_privilege(anon, c.oid, 'SELECT, INSERT, UPDATE') OR has_table_privilege(anon, c.oid, 'DELETE'))

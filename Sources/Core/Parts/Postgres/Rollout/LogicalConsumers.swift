@@ -23,8 +23,12 @@ extension Facts {
         guard let leader = observed.leader, let place = try? seen(leader) else { return [] }
         let traits = action.traits(in: topology)
         let settings = place.container.environment[Spilo.variables.configuration]?.reveal() ?? ""
-        let hasHook = settings.holds(LogicalConsumers.hook)
-        guard traits.cutover == .upgrade || traits.takesDown == .postgres(leader) && !hasHook else {
+        // The hook gives up on a slow server, so a cluster that is configured for consumers does not rely on it.
+        let level = topology.desired.postgres.configuration["postgresql"]?["parameters"]?[
+            "wal_level"]
+        let reliesOnHook = settings.holds(LogicalConsumers.hook) && level != .string("logical")
+        guard traits.cutover == .upgrade || traits.takesDown == .postgres(leader) && !reliesOnHook
+        else {
             return []
         }
         let script = try LogicalConsumers.watching(in: place.container.id)

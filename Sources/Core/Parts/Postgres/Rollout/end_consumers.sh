@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Waits some minutes for PostgreSQL to begin its shutdown, and then ends the logical replication consumers that delay
 # it. See LogicalConsumers.swift. A server that is shutting down answers no query, so they are listed beforehand.
-state() { sed -n '1p; 8s/ //gp' "$PGDATA/postmaster.pid" | tr '\n' ' '; }
+state() { sed -n '1p; 8{s/ //g;p;}' "$PGDATA/postmaster.pid" | tr '\n' ' '; }
 read -r server < "$PGDATA/postmaster.pid" || exit 0
 consumers=
 for _ in $(seq 600); do
@@ -11,5 +11,9 @@ for _ in $(seq 600); do
     sleep 1
 done
 [ "$(state)" = "$server stopping " ] || exit 0
-sleep 3
-[ "$(state)" != "$server stopping " ] || echo "$consumers" | xargs -r kill
+# A process that cannot send its last message to the consumer needs a second signal.
+for seconds in 3 1 1; do
+    sleep $seconds
+    [ "$(state)" = "$server stopping " ] || exit 0
+    echo "$consumers" | xargs -r kill
+done

@@ -136,6 +136,10 @@ extension ContainerBuilder {
             restAPI["authentication"] = .object(login)
         }
         var postgres = OnlyForNewContainers.patroniSettings
+        // A local setting would override the declared one.
+        if desired.postgres.configuration["postgresql"]?["before_stop"] != nil {
+            postgres["before_stop"] = nil
+        }
         var fields: [String: JSONValue] = ["restapi": .object(restAPI)]
         if kept.hasLogVolume {
             let place = JSONValue.object(["waldir": .string(Spilo.paths.walVolume + "/pg_wal")])

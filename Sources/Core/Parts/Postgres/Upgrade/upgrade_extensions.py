@@ -26,6 +26,8 @@ def update(extension: dict[str, str], database: str) -> None:
     variables = common.session(database)
     variables["PGOPTIONS"] += " -c client_min_messages=error -c lock_timeout=5s"
     common.run([common.binary(common.data_version(), "psql"), "-Xqw", "-c", statements], **variables)
+    if name == "postgis" and (kept := common.sql("select proname from pg_proc where proname ~ '_deprecated_by_postgis_'", database)):
+        raise Failure(f"views still use its old functions {kept}. Recreate those views, and run postgis_extensions_upgrade()")
 
 
 def update_extensions(only: list[str] | None = None) -> list[str]:
