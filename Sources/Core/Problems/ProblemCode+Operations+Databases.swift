@@ -18,8 +18,8 @@ extension ProblemCode {
             are updated.
             """,
         remedy: """
-            Run `ALTER EXTENSION … UPDATE` in each database, for TimescaleDB as the first statement of `psql \
-            -X`. pg_repack, pgAudit and pg_stat_kcache have no update scripts, so drop them and create them \
+            Run `ALTER EXTENSION … UPDATE` in each database, for TimescaleDB as the first statement of a \
+            session. pg_repack, pgAudit and pg_stat_kcache have no update scripts, so drop them and create them \
             again.
             """)
 

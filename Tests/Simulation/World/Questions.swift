@@ -24,7 +24,7 @@ extension World {
         if script.holds("echo listed"), words.last == "list" {
             return printing(directoryList(of: member))
         }
-        if script.holds("upgrade_common") {
+        if script.holds("UPGRADE_PROGRAMS") {
             return CommandResult(status: .exited(0), output: upgradeSurvey)
         }
         if script.holds(Backups.program), words.last == "list" {

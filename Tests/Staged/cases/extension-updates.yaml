@@ -13,3 +13,12 @@ cluster.yaml: { postgres: { version: 19, configuration: { postgresql: { paramete
 run: matriarch validate cluster.yaml
 has: does not support PostgreSQL 19
 lacks: composite_type_mismatch
+---
+right: What an upgrade could not do is shown, also if the image did not change in the same apply.
+cluster.yaml: {}
+world:
+  applied: cluster.yaml
+  servers:
+    a: { files: { /opt/shop/state/upgrade-report.json: '{"version":17,"finishedAt":9000000000,"problems":["the extension x cannot be updated"]}' } }
+run: matriarch plan cluster.yaml
+has: upgrade-differences. the extension x cannot be updated

@@ -96,8 +96,10 @@ struct ActionEffectsTests {
             of: .patroni(.switchover(from: "pg-1", to: "pg-2")), seeing: Self.observed)
         let address = WebAddress(node: "n1", host: "192.168.0.1", port: 8008, path: "/switchover")
         let body = JSONValue.object(["leader": "pg-1", "candidate": "pg-2"])
+        // The container has no hook for replication consumers.
+        #expect(effects.map(\.changesSomething) == [false, true])
         #expect(
-            effects == [
+            effects.suffix(1) == [
                 .request(
                     WebRequest(method: .post, address: address, body: body),
                     .switchover(from: "pg-1", to: "pg-2"), limit: .seconds(55))
@@ -276,7 +278,7 @@ struct ActionEffectsTests {
             guard
                 case .request(let request, _, _)? = try Self.effects().effects(
                     of: .patroni(.restart(member)), seeing: Self.observed
-                ).first
+                ).last
             else { return nil }
             return request.body
         }

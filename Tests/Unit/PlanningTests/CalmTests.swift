@@ -63,7 +63,8 @@ struct CalmTests {
             let look = try await session.look(withCosts: withCosts)
             #expect(!look.plan.steps.isEmpty)
             #expect(
-                source.needs.withLock { $0 } == (withCosts ? [.activityOf("postgres-1")] : []))
+                source.needs.withLock { $0 }
+                    == (withCosts ? [.activityOf("postgres-1"), .extensions] : []))
         }
     }
 

@@ -54,6 +54,6 @@ import Testing
         #expect(try questions(smaller) == [])
         var newer = world
         newer.desired.postgres.image = ImageReference("spilo-17:4.0-p4")
-        #expect(try questions(newer) == [.activityOf("postgres-1")])
+        #expect(try questions(newer) == [.activityOf("postgres-1"), .extensions])
     }
 }

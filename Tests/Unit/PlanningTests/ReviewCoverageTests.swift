@@ -15,6 +15,8 @@ struct ReviewCoverageTests {
         "GiveCertificates.isFirst": "it changes only the wording",
         "GiveCertificates.members": "the step's holds",
         "GiveCertificates.proxies": "the step's holds",
+        "CheckImage.comparesCollation": "the hazard collation of the steps that wait for it",
+        "CheckImage.isLeader": "the plan's leader",
         "GiveDatabase.isNew": "it changes only the wording",
         "LoadFirewall.patience": "only tests set it", "Checkpoint.limit": "the step's limit",
         "MakeBackup.isWaitedFor": "the step's id",

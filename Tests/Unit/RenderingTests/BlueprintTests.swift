@@ -149,7 +149,7 @@ struct BlueprintTests {
         let environment = try environment("postgres-1", on: "hil-1", of: blueprint)
         #expect(
             environment["SPILO_CONFIGURATION"]
-                == #"{"postgresql":{"basebackup":[{"checkpoint":"fast"}],"connect_address":"#
+                == #"{"postgresql":{"basebackup":[{"checkpoint":"fast"}],\#(OnlyForNewContainers.hookEntry)"connect_address":"#
                 + #""postgres-1:5432","create_replica_method":["basebackup"],"parameters":{"shared_buffers":"1GB"},"pg_hba":"#
                 + #"["local all all trust"]},"restapi":{"authentication":{"password":"rest-S3","username":"patroni"},"#
                 + #""connect_address":"elsewhere:1"},"#

@@ -82,6 +82,8 @@ struct TaskTests {
         let summaries = done.map { effect in
             if case .command(let command, let node) = effect {
                 "\(command.summary) on \(node)"
+            } else if case .transfer(let transfer) = effect {
+                "transfer from \(transfer.source) to \(transfer.node)"
             } else {
                 "\(effect)"
             }
@@ -109,7 +111,7 @@ struct TaskTests {
                 "drop the rollback's slot on hil-2", "write state/migration.json on hil-1",
                 "migration: move writes from the source to the cluster on hil-1",
                 "run pg_upgrade --check for PostgreSQL 18 on hil-1",
-                "upgrade to PostgreSQL 18 on hil-1",
+                "watch for replication consumers on hil-1", "upgrade to PostgreSQL 18 on hil-1",
                 "collect planner statistics on hil-1",
                 "compare with the old version, and update the extensions on hil-1",
                 "set the data of postgres-2 aside on hil-2",
@@ -126,7 +128,7 @@ struct TaskTests {
                 "prepare the database on hil-1",
                 "write state/database.json on hil-1", "run a checkpoint on postgres-1 on hil-1",
                 "check the image ghcr.io/zalando/spilo-17:4.0-p3 for PostgreSQL 18 on hil-1",
-                "query every database of postgres-1 on hil-1",
+                "query every database of postgres-1 on hil-1", "transfer from hil-2 to hil-1",
                 "save the current logins on hil-1",
                 "create a backup on hil-1", "restore postgres-1 to latest on hil-1",
                 "defragment etcd-1 on hil-1",

@@ -6,6 +6,8 @@ struct CheckImage: Action.Task, PreflightCheck {
     var node: NodeName
     /// The member whose needs the image has to meet; `nil` if that member runs this image, or there is no data yet.
     var member: MemberName?
+    /// Whether that member leads. Otherwise its server may be down, and only its collation is compared.
+    var isLeader = true
     var comparesCollation = true
     /// The major version to which the data will be upgraded.
     var upgrade: Int?
@@ -16,21 +18,20 @@ struct CheckImage: Action.Task, PreflightCheck {
 
     var json: JSONValue {
         var fields: [String: JSONValue] = ["image": .string("\(image)")]
+        fields["member"] = member.map { .string($0.rawValue) }
         fields["to"] = upgrade.map { .int(Int64($0)) }
         return .term("database", verb: "check_image", node: node, fields)
     }
 
     func traits(in topology: Topology) -> Traits {
         Traits(
-            reads: member == nil ? [] : topology.everywhere.union([.patroni]),
+            reads: member == nil ? [] : topology.everywhere,
             words: Words(preparing: node, summary))
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {
         let needs = try member.map {
-            let isStopped =
-                facts.observed.members[$0]?.value?.serves != true && facts.observed.leader == nil
-            return try Self.needs(of: facts.seen($0).container, hasDatabases: !isStopped)
+            try Self.needs(of: facts.seen($0).container, hasDatabases: isLeader)
         }
         let script =
             "needs=$(\(needs ?? ":"))\nprintf '%s\\n' \"$needs\" | \(try check(for: facts.topology.desired))\n"
@@ -41,7 +42,7 @@ struct CheckImage: Action.Task, PreflightCheck {
     static func needs(of container: ObservedContainer, hasDatabases: Bool) throws(UnquotableText)
         -> String
     {
-        guard !hasDatabases || container.state != .running else {
+        guard !hasDatabases else {
             return try exec("needs", in: container.id)
         }
         // The container's image name may belong to another image by now.
@@ -132,6 +133,7 @@ extension Draft {
     ) -> StepID {
         let task = CheckImage(
             image: image, node: member.flatMap { situation.live[$0]?.node } ?? node, member: member,
+            isLeader: member == situation.health.leader,
             comparesCollation: !situation.accepted.contains(.collation), upgrade: upgrade)
         return check(
             "check-image:\(image)", task, because: "the image must be able to run this cluster",

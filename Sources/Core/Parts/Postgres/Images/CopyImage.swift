@@ -10,7 +10,7 @@ struct CopyImage: Action.Task {
 
     var json: JSONValue {
         .term(
-            "image", verb: "copy", node: node,
+            "database", verb: "copy_image", node: node,
             ["image": .string(image.text), "from": .string(source.rawValue)])
     }
 

@@ -2,7 +2,7 @@
 from: bases/with-backups
 seen: { postgres-1: removed, postgres-2: removed, postgres-3: removed }
 plan: |
-  [] -> #1 check-user:ghcr.io/zalando/spilo-17:4.0-p2, only one user ID can read the members' private files
+  [] -> #1 check-image:ghcr.io/zalando/spilo-17:4.0-p2, the image must be able to run this cluster
   [1] -> #2 create:postgres-1, its container is gone, but its data still exists
   [1] -> #3 create:postgres-2, its container is gone, but its data still exists
   [1] -> #4 create:postgres-3, its container is gone, but its data still exists

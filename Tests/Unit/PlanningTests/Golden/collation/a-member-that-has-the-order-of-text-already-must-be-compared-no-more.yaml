@@ -3,16 +3,15 @@ manifest:
 seen:
   postgres-3:
     { container: { image: "ghcr.io/zalando/spilo-17:4.0-p3", environment: { TZ: UTC } } }
-only: [compare, recreate]
+only: [check-image, recreate]
 plan: |
   [] -> #1 recreate:postgres-3, replicaRestart, environment.TZ (set) → (not set)
 ---
 # Spilo's old order of text must not be switched unseen.
 applied: {}
 manifest: { postgres: { environment: { USE_OLD_LOCALES: "true" } } }
-only: [compare, recreate]
+only: [check-image, recreate]
 plan: |
-  [] -> #1 compare:ghcr.io/zalando/spilo-17:4.0-p2+USE_OLD_LOCALES, indexes on text columns depend on the collation
-  [1] -> #2 recreate:postgres-2, replicaRestart, environment.USE_OLD_LOCALES (not set) → true
-  [2] -> #3 recreate:postgres-3, replicaRestart, environment.USE_OLD_LOCALES (not set) → true
-  [] -> #4 recreate:postgres-1, replicaRestart, environment.USE_OLD_LOCALES (not set) → true
+  [] -> #1 recreate:postgres-2, replicaRestart, environment.USE_OLD_LOCALES (not set) → true
+  [1] -> #2 recreate:postgres-3, replicaRestart, environment.USE_OLD_LOCALES (not set) → true
+  [] -> #3 recreate:postgres-1, replicaRestart, environment.USE_OLD_LOCALES (not set) → true

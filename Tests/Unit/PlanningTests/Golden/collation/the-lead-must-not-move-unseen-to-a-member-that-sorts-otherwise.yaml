@@ -3,14 +3,13 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 seen:
   postgres-2 postgres-3:
     { container: { image: "ghcr.io/zalando/spilo-17:4.0-p3", imageID: "sha256:newer" } }
-only: [compare, recreate, switchover]
+only: [check-image, recreate, switchover]
 plan: |
-  [] -> #1 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text columns depend on the collation
-  [1] -> #2 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
-  [2] -> #3 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
+  [] -> #1 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
+  [1] -> #2 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
 ---
 command: apply --accept collation
-only: [compare, recreate, switchover]
+only: [check-image, recreate, switchover]
 plan: |
   [] -> #1 switchover:postgres-2, writePause, hazard collation, postgres-1 is the leader and must be recreated
   [1] -> #2 recreate:postgres-1, replicaRestart, hazard collation, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
@@ -18,7 +17,7 @@ plan: |
 # The way back needs no look: nobody gets what the leader has not.
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p2" } }
 command: apply
-only: [compare, recreate, switchover]
+only: [check-image, recreate, switchover]
 plan: |
   [] -> #1 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p3 → ghcr.io/zalando/spilo-17:4.0-p2
   [1] -> #2 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p3 → ghcr.io/zalando/spilo-17:4.0-p2

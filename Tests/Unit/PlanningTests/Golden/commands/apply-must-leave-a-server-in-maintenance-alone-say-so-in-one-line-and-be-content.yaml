@@ -35,6 +35,6 @@ plan: |
   [] -> #2 pull:node-1:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-1
   [] -> #3 write:node-2, compose.yaml (differs) → as declared
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-2
-  [1,2,3,4] -> #5 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text columns depend on the collation
+  [1,2,3,4] -> #5 check-image:ghcr.io/zalando/spilo-17:4.0-p3, the image must be able to run this cluster
   [5] -> #6 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; it is running but not streaming
   blocked: [server-in-maintenance] postgres-1: node-3 is in maintenance; expected every server to be reachable before a healthy member is taken down. To do: First end the maintenance: matriarch maintain … node-3 --done.

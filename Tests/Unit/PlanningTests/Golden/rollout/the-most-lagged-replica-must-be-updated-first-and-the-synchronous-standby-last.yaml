@@ -15,10 +15,11 @@ plan: |
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-2
   [] -> #5 write:node-3, compose.yaml (differs) → as declared
   [] -> #6 pull:node-3:ghcr.io/zalando/spilo-17:4.0-p3, ghcr.io/zalando/spilo-17:4.0-p3 is not on node-3
-  [1,2,3,4,5,6] -> #7 compare:ghcr.io/zalando/spilo-17:4.0-p3, indexes on text columns depend on the collation
+  [1,2,3,4,5,6] -> #7 check-image:ghcr.io/zalando/spilo-17:4.0-p3, the image must be able to run this cluster
   [7] -> #8 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [8] -> #9 recreate:postgres-4, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [9] -> #10 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
-  [10] -> #11 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
-  [11] -> #12 switchover:postgres-3, writePause, postgres-1 is the leader and must be recreated; the synchronous standby is promoted: postgres-3 or postgres-2 or postgres-4
-  [12] -> #13 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
+  [8] -> #9 check-databases, the rollout continues only if the new image serves every database
+  [9] -> #10 recreate:postgres-4, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
+  [10] -> #11 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3
+  [11] -> #12 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [12] -> #13 switchover:postgres-3, writePause, postgres-1 is the leader and must be recreated; the synchronous standby is promoted: postgres-3 or postgres-2 or postgres-4
+  [13] -> #14 recreate:postgres-1, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3

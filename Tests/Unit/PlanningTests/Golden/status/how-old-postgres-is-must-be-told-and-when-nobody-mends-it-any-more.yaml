@@ -5,9 +5,9 @@ seen:
   node-2: { clock: 1797933600 }
 only: ["postgres  ", version is supported]
 status: |
-  postgres    17.6, 5 quarterly releases behind, in an image built 15 months ago
+  postgres    17.6, 5 quarterly releases behind, in an image built 15 months ago; for the fixes, run matriarch image build
 verify: |
-  holds: the PostgreSQL version is supported: 17.6, 5 quarterly releases behind, in an image built 15 months ago; for a current image, see docs/upgrades.md
+  holds: the PostgreSQL version is supported: 17.6, 5 quarterly releases behind, in an image built 15 months ago; for the fixes, run matriarch image build
 ---
 # Some images tell no date, so that each build of them is the same.
 seen: { postgres-2: { container: { brought: { made: 0 } } } }
@@ -24,4 +24,4 @@ verify: |
 seen: { node-2: { clock: 1793527200 }, postgres-2: { container: { brought: { made: null } } } }
 only: [version is supported]
 verify: |
-  holds: the PostgreSQL version is supported: 14.23, 1 quarterly release behind; for a current image, see docs/upgrades.md
+  holds: the PostgreSQL version is supported: 14.23, 1 quarterly release behind; for the fixes, run matriarch image build

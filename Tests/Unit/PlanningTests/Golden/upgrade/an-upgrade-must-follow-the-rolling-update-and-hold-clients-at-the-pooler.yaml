@@ -8,9 +8,9 @@ plan: |
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-18:4.1-p2, ghcr.io/zalando/spilo-18:4.1-p2 is not on node-2
   [] -> #5 write:node-3, compose.yaml (differs) → as declared
   [] -> #6 pull:node-3:ghcr.io/zalando/spilo-18:4.1-p2, ghcr.io/zalando/spilo-18:4.1-p2 is not on node-3
-  [1,2,3,4,5,6] -> #7 check-upgrade-image:ghcr.io/zalando/spilo-18:4.1-p2, pg_upgrade needs both versions and every extension
-  [7] -> #8 compare:ghcr.io/zalando/spilo-18:4.1-p2, indexes on text columns depend on the collation
-  [8] -> #9 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1-p2
+  [1,2,3,4,5,6] -> #7 check-image:ghcr.io/zalando/spilo-18:4.1-p2, the image must be able to run this cluster
+  [7] -> #8 recreate:postgres-2, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1-p2
+  [8] -> #9 check-databases, the rollout continues only if the new image serves every database
   [9] -> #10 recreate:postgres-3, replicaRestart, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-18:4.1-p2
   [10] -> #11 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [11] -> #12 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
@@ -38,9 +38,6 @@ plan: |
 ---
 only: [upgrade]
 details: |
-  check-upgrade-image:ghcr.io/zalando/spilo-18:4.1-p2
-    does upgrade check_image extensions=["citext","plpgsql"] from=17 image=ghcr.io/zalando/spilo-18:4.1-p2 node=node-1 to=18
-    until command_succeeded
   prepare-upgrade
     does upgrade prepare to=18
     if cluster_settled
@@ -87,17 +84,16 @@ details: |
 seen: { survey: { databases: [{ name: crm, relations: 20000, largeObjects: 0, catalogBytes: 9000000, extensions: [citext, plpgsql], usesLibcCollation: true }] } }
 only: [upgrade]
 plan: |
-  [] -> #1 check-upgrade-image:ghcr.io/zalando/spilo-18:4.1-p2, pg_upgrade needs both versions and every extension
-  [] -> #2 prepare-upgrade, incompatibilities are found while the leader serves clients
-  [2] -> #3 upgrade-begun:node-1, an interrupted apply resumes from this record
-  [2] -> #4 upgrade-begun:node-2, an interrupted apply resumes from this record
-  [2] -> #5 upgrade-begun:node-3, an interrupted apply resumes from this record
-  [3,4,5] -> #6 upgrade, outage, hazard major-upgrade, hazard outage, hazard single-copy, postgres.version 17 → 18; the upgrade may take longer than the pooler can hold clients
-  [6] -> #7 upgrade-analyze, pg_upgrade does not keep all statistics
-  [7] -> #8 upgrade-extensions, pg_upgrade keeps the old versions of extensions
-  [8] -> #9 upgrade-finished:node-1, an interrupted apply resumes from this record
-  [8] -> #10 upgrade-finished:node-2, an interrupted apply resumes from this record
-  [8] -> #11 upgrade-finished:node-3, an interrupted apply resumes from this record
+  [] -> #1 prepare-upgrade, incompatibilities are found while the leader serves clients
+  [1] -> #2 upgrade-begun:node-1, an interrupted apply resumes from this record
+  [1] -> #3 upgrade-begun:node-2, an interrupted apply resumes from this record
+  [1] -> #4 upgrade-begun:node-3, an interrupted apply resumes from this record
+  [2,3,4] -> #5 upgrade, outage, hazard major-upgrade, hazard outage, hazard single-copy, postgres.version 17 → 18; the upgrade may take longer than the pooler can hold clients
+  [5] -> #6 upgrade-analyze, pg_upgrade does not keep all statistics
+  [6] -> #7 upgrade-extensions, pg_upgrade keeps the old versions of extensions
+  [7] -> #8 upgrade-finished:node-1, an interrupted apply resumes from this record
+  [7] -> #9 upgrade-finished:node-2, an interrupted apply resumes from this record
+  [7] -> #10 upgrade-finished:node-3, an interrupted apply resumes from this record
   impact: irreversible: a later rollback to the old version loses all writes since the upgrade
   note: [upgrade-extensions] the image must include these extensions for PostgreSQL 18, which apply checks before it changes a member: citext, plpgsql
   note: [upgrade-side-effects] the manifest has no backups block, so no backup is created before or after the upgrade
@@ -111,17 +107,16 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-18:4.1-p2", version: 18 } 
 seen: { survey: {} }
 only: [upgrade]
 plan: |
-  [] -> #1 check-upgrade-image:ghcr.io/zalando/spilo-18:4.1-p2, pg_upgrade needs both versions and every extension
-  [] -> #2 prepare-upgrade, incompatibilities are found while the leader serves clients
-  [2] -> #3 upgrade-begun:node-1, an interrupted apply resumes from this record
-  [2] -> #4 upgrade-begun:node-2, an interrupted apply resumes from this record
-  [2] -> #5 upgrade-begun:node-3, an interrupted apply resumes from this record
-  [3,4,5] -> #6 upgrade, outage, hazard major-upgrade, hazard outage, hazard single-copy, postgres.version 17 → 18; without a pooler, clients are disconnected and refused during the upgrade
-  [6] -> #7 upgrade-analyze, pg_upgrade does not keep all statistics
-  [7] -> #8 upgrade-extensions, pg_upgrade keeps the old versions of extensions
-  [8] -> #9 upgrade-finished:node-1, an interrupted apply resumes from this record
-  [8] -> #10 upgrade-finished:node-2, an interrupted apply resumes from this record
-  [8] -> #11 upgrade-finished:node-3, an interrupted apply resumes from this record
+  [] -> #1 prepare-upgrade, incompatibilities are found while the leader serves clients
+  [1] -> #2 upgrade-begun:node-1, an interrupted apply resumes from this record
+  [1] -> #3 upgrade-begun:node-2, an interrupted apply resumes from this record
+  [1] -> #4 upgrade-begun:node-3, an interrupted apply resumes from this record
+  [2,3,4] -> #5 upgrade, outage, hazard major-upgrade, hazard outage, hazard single-copy, postgres.version 17 → 18; without a pooler, clients are disconnected and refused during the upgrade
+  [5] -> #6 upgrade-analyze, pg_upgrade does not keep all statistics
+  [6] -> #7 upgrade-extensions, pg_upgrade keeps the old versions of extensions
+  [7] -> #8 upgrade-finished:node-1, an interrupted apply resumes from this record
+  [7] -> #9 upgrade-finished:node-2, an interrupted apply resumes from this record
+  [7] -> #10 upgrade-finished:node-3, an interrupted apply resumes from this record
   impact: irreversible: a later rollback to the old version loses all writes since the upgrade
   note: [upgrade-extensions] the image must include these extensions for PostgreSQL 18, which apply checks before it changes a member: 
   note: [upgrade-side-effects] the manifest has no backups block, so no backup is created before or after the upgrade
