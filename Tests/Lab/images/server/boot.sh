@@ -19,5 +19,8 @@ cat > /etc/docker/daemon.json <<JSON
   "registry-mirrors": ["http://${LAB_REGISTRY}"]
 }
 JSON
+# With containerd's image store, docker 26 uses HTTP only if a registry answers with HTTP on the port of HTTPS.
+[ -z "${LAB_CONTAINERD:-}" ] ||
+    iptables -t nat -A OUTPUT -d "$LAB_REGISTRY" -p tcp --dport 443 -j DNAT --to-destination "$LAB_REGISTRY:80"
 dockerd >> /var/log/dockerd.log 2>&1 &
 exec /usr/sbin/sshd -D -e

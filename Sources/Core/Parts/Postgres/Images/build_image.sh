@@ -21,7 +21,8 @@ if ! BUILDX_NO_DEFAULT_ATTESTATIONS=1 docker build --no-cache --force-rm --tag "
     --build-arg "BASE=$base" --build-arg "EXTENSIONS=$extensions" --build-arg "VERSIONS=$versions" \
     --label "matriarch.base=$base" --label "matriarch.extensions=$extensions" "$directory/context" > "$directory/log" 2>&1
 then
-    cause=$(grep -aoE '(\bE: |dpkg: error|BASE is a compressed[a-zA-Z, ]*$).*' "$directory/log" | awk '!seen[$0]++' | head -n 3 | tr '\n' ' ')
+    cause=$(sed 's/\x1b\[[0-9]*m//g' "$directory/log" | grep -aoE '(\bE: |dpkg: error|BASE is a compressed[a-zA-Z, ]*$).*' |
+        awk '!seen[$0]++' | head -n 3 | tr '\n' ' ')
     echo "the build failed, and the cluster is unchanged: ${cause:-$(grep -a . "$directory/log" | tail -n 1 | cut -c 1-400)}" >&2
     exit 1
 fi

@@ -17,7 +17,10 @@ plan: |
   note: [major-version-unchanged] PostgreSQL stays at version 17: a new image does not upgrade the data to another major version. To upgrade, set postgres.version
 ---
 only: [check-image]
-details: nothing
+details: |
+  check-image:ghcr.io/zalando/spilo-18:4.1
+    does database check_image image=ghcr.io/zalando/spilo-18:4.1 member=postgres-1 node=node-1
+    until command_succeeded
 ---
 # What was accepted must be told at each member that gets it, and what to do then.
 command: apply --accept collation
