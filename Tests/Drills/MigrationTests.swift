@@ -97,7 +97,7 @@ extension LabTests {
                     try load.finish(step)
                 }
                 #expect(try writableSides() == [writer])
-                let status = try DefaultCluster.command("status").output
+                let status = try Matriarch.run("status", page.manifest).output
                 #expect(status.contains("writes go to the \(writer), lag"), "\(status)")
             }
 

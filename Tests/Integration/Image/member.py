@@ -15,7 +15,7 @@ FIRST_STATEMENT = """do $$ begin
 
 def run(*words, text="", **variables):
     outcome = subprocess.run([str(word) for word in words], input=text, env={**os.environ, **variables}, user="postgres", cwd="/",
-                             text=True, capture_output=True, timeout=600, check=False)
+                             text=True, capture_output=True, timeout=300, check=False)
     if outcome.returncode:
         raise RuntimeError(outcome.stderr or outcome.stdout)
     return outcome.stdout.strip()

@@ -57,6 +57,15 @@ class UpgradeTests(Member):
                 "in the database shop, PRIVILEGES ON TABLE public.film OF app: SELECT for public only in the new version",
                 "in the database shop, TABLE public.film differs between the old version and the new version"])
 
+    def test_a_silent_client_does_not_delay_the_shutdown(self):
+        # The archiver runs during the shutdown, and leaves a connection open that sends nothing.
+        sql("""alter system set authentication_timeout = 600; alter system set archive_mode = on; alter system set archive_command =
+            $$bash -c 'if grep -q stopping postmaster.pid; then exec 5<> /dev/tcp/127.0.0.1/5432; setsid -f sleep 900; sleep 1; fi'$$""")
+        pg_ctl("restart")
+        program("steps", "prepare", 17)
+        program("cutover", 17)
+        self.expect_version(17)
+
     def test_a_failure_before_the_commit_keeps_the_old_version(self):
         program("steps", "prepare", 17)
         sql("create table calls (function regproc)")

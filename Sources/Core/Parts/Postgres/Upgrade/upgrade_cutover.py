@@ -88,12 +88,15 @@ class LeaderKey:
             raise Failure("the system identifier could not be written to etcd")
 
 
+def parent_of(process: Path) -> str:
+    return (process / "stat").read_text().rpartition(")")[2].split()[1]
+
+
 def patroni_process() -> int:
     """The process that runit supervises."""
     for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
-            parent = (process / "stat").read_text().rpartition(")")[2].split()[1]
-            if Path("/proc", parent, "cmdline").read_bytes().split(b"\0")[:2] == [b"runsv", b"patroni"]:
+            if Path("/proc", parent_of(process), "cmdline").read_bytes().split(b"\0")[:2] == [b"runsv", b"patroni"]:
                 return int(process.name)
     raise Failure("Patroni is not running")
 
@@ -179,9 +182,33 @@ def roll_back(old: int, key: LeaderKey) -> None:
         common.pg_ctl("start")
 
 
-def upgrade(old: int, new: int, key: LeaderKey) -> None:
+def stop_server() -> None:
+    """Before version 18, a client that connects during the shutdown and sends nothing delays it for as long as
+    authentication_timeout. Its process still has the postmaster's command line, and is ended after a second."""
+    postmaster = (DATA / "postmaster.pid").read_text().split()[0]
+    command = Path("/proc", postmaster, "cmdline").read_bytes()
+    is_stopped = threading.Event()
+
+    def end_silent_clients() -> None:
+        seen: set[Path] = set()
+        while not is_stopped.wait(1):
+            for process in Path("/proc").glob("[0-9]*"):
+                with contextlib.suppress(OSError):
+                    if parent_of(process) == postmaster and (process / "cmdline").read_bytes() == command:
+                        if process in seen:
+                            os.kill(int(process.name), signal.SIGTERM)
+                        seen.add(process)
+
+    threading.Thread(target=end_silent_clients, daemon=True).start()
     try:
         common.pg_ctl("-m", "fast", "stop")
+    finally:
+        is_stopped.set()
+
+
+def upgrade(old: int, new: int, key: LeaderKey) -> None:
+    try:
+        stop_server()
         run_pg_upgrade(new, key)
         common.copy_configuration(new)
         key.require()
