@@ -57,7 +57,9 @@ struct Operator: Sendable {
                 _ = try await run(resume)
             }
             // Maintenance rightly takes nothing down while a killed member stays stopped.
-            if process.operation != nil, round >= 2, end.description.contains("has exited (137)") {
+            let isDown = ["has exited (137)", "[no-leader]"].contains(
+                where: end.description.contains)
+            if process.operation != nil, round >= 2, isDown {
                 var start = self.process()
                 start.procedure = StartProcedure()
                 _ = try await run(start)

@@ -148,7 +148,7 @@ class PartsTests(unittest.TestCase):
         variables = {part.name: part.variables for part in self.parts}
         self.assertEqual(len(variables), len(self.parts))
         self.assertEqual(variables["minio-BackupTests-rest"]["MATRIARCH_LAB_MINIO"], "/bin/minio")
-        self.assertEqual(variables["newest-UpgradeTests"]["MATRIARCH_LAB_AGE"], "newest")
+        self.assertEqual(variables["newest-MainJobTests"]["MATRIARCH_LAB_AGE"], "newest")
 
 
 if __name__ == "__main__":
