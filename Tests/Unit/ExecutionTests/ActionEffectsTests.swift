@@ -116,7 +116,7 @@ struct ActionEffectsTests {
         }
         let effects = try Self.effects().effects(
             of: .patroni(.switchover(from: "pg-1", to: "pg-2")), seeing: observed)
-        guard case .request(let request, let call, _) = effects[0] else {
+        guard case .request(let request, let call, _)? = effects.last else {
             Issue.record("\(effects)")
             return
         }
@@ -142,7 +142,7 @@ struct ActionEffectsTests {
         }
         let effects = try Self.effects().effects(
             of: .patroni(.switchover(from: "pg-1", to: "pg-2")), seeing: observed)
-        guard case .request(let request, _, _) = effects[0] else {
+        guard case .request(let request, _, _)? = effects.last else {
             Issue.record("\(effects)")
             return
         }

@@ -45,6 +45,11 @@ struct OperationStoryTests {
         #expect(try await problems(of: OperationStory(seed: seed, withUpgrades: false)) == [])
     }
 
+    @Test("resume a maintenance during which the leader was killed")
+    func killedLeader() async throws {
+        #expect(try await problems(of: OperationStory(seed: 279)) == [])
+    }
+
     /// In 426, `upgrade --undo` asked the container that an interrupted recreation had left beside the member's own. In
     /// 1386, the upgrade's command hangs twice, each time until its limit of a day. In 4206, the leader's data was
     /// exchanged but not committed, and its server was back from a power failure before the leader key had expired.
