@@ -31,7 +31,7 @@ enum Spilo {
     /// The extensions that Spilo updates to the image's version at every promotion.
     static let updatedExtensions =
         ["timescaledb", "timescaledb_toolkit", "postgis"] + ownExtensions
-    /// Those of them that Spilo installs in every cluster.
+    /// The updated extensions that Spilo installs in every cluster.
     static let ownExtensions = ["pg_auth_mon", "pg_cron", "set_user"]
 
     /// Describes an image. What the image reports takes precedence over its name, which is all there is to go by
