@@ -10,6 +10,8 @@
 #
 #   repository     Make it private. In a public repository, anyone can open a pull request that runs its own
 #                  workflow on your runners.
+#   action         Replace OWNER/matriarch@COMMIT with Matriarch's repository and a full commit ID. Never use a
+#                  local path (./…), because `propose` would then run the pull request's copy of the action.
 #   branch main    Protect it: require pull requests, approved by someone other than the author. Make the
 #                  reviewers of the `database` environment the code owners of this file.
 #   environments   Restrict all three to the main branch. Do not copy their secrets to the repository secrets,
@@ -57,45 +59,18 @@ jobs:
     environment: database-look
     timeout-minutes: 10
     permissions: { contents: read, pull-requests: write }
+    # An older run must not overwrite the comment of a newer run.
+    concurrency: { group: "database-plan-${{ github.event.pull_request.number }}", cancel-in-progress: true }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           ref: refs/pull/${{ github.event.pull_request.number }}/merge
           persist-credentials: false
-      - name: Plan
-        env:
-          LOOK_KEY: ${{ secrets.DATABASE_LOOK_KEY }}
-          LOOKOUT: ${{ vars.DATABASE_LOOKOUT }}
-        # Read the manifest from git, because the checked-out file could be a symbolic link to another file.
-        # ssh-agent exits when its command does. Exit code 2 means that the plan has changes.
-        run: |
-          status=0
-          git cat-file blob HEAD:cluster.yaml >"$RUNNER_TEMP/proposed.yaml"
-          ssh-agent bash -ec '
-            ssh-add -q - <<<"$LOOK_KEY"
-            unset LOOK_KEY
-            ssh -T "$LOOKOUT"
-          ' <"$RUNNER_TEMP/proposed.yaml" >"$RUNNER_TEMP/plan.md" || status=$?
-          test "$status" = 0 || test "$status" = 2
-      - name: Comment
-        # Also post the comment if the plan reports that something is down or unreachable.
-        if: success() || failure()
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-          NUMBER: ${{ github.event.pull_request.number }}
-        run: |
-          test -s "$RUNNER_TEMP/plan.md" || exit 0
-          comment=$RUNNER_TEMP/comment.md
-          mark='<!-- the plan of cluster.yaml -->'
-          { echo "$mark"; cat "$RUNNER_TEMP/plan.md"; } >"$comment"
-          id=$(gh api "repos/$GH_REPO/issues/$NUMBER/comments" --paginate --jq \
-            ".[] | select(.user.type == \"Bot\" and (.body | startswith(\"$mark\"))) | .id" | tail -n 1)
-          if [ -n "$id" ]; then
-            gh api --silent --method PATCH "repos/$GH_REPO/issues/comments/$id" -F "body=@$comment"
-          else
-            gh pr comment "$NUMBER" --body-file "$comment"
-          fi
+      - uses: OWNER/matriarch@COMMIT
+        with:
+          command: plan
+          plan-host: ${{ vars.DATABASE_LOOKOUT }}
+          ssh-key: ${{ secrets.DATABASE_LOOK_KEY }}
 
   # The plan host renews the certificates that are due. This job has neither the servers' SSH key nor the CA's
   # secret, so it needs no approval.
@@ -128,16 +103,11 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
-      - name: Compare
-        env:
-          LOOK_KEY: ${{ secrets.DATABASE_LOOK_KEY }}
-          LOOKOUT: ${{ vars.DATABASE_LOOKOUT }}
-        run: |
-          ssh-agent bash -ec '
-            ssh-add -q - <<<"$LOOK_KEY"
-            unset LOOK_KEY
-            ssh -T "$LOOKOUT"
-          ' <cluster.yaml >>"$GITHUB_STEP_SUMMARY"
+      - uses: OWNER/matriarch@COMMIT
+        with:
+          command: plan
+          plan-host: ${{ vars.DATABASE_LOOKOUT }}
+          ssh-key: ${{ secrets.DATABASE_LOOK_KEY }}
 
   # The plan host plans the main branch with its own copy of the secrets. This job has none of them.
   plan:

@@ -8,9 +8,10 @@
 #   project     Make it private, protect the default branch, and never run the pipelines of a fork in it.
 #   runner      A project runner with the shell executor and the tag `database`. It needs matriarch, git and
 #               ssh-agent, and the host keys of the servers in ~/.ssh/known_hosts.
-#   schedule    Create a weekly schedule for the default branch under Build > Pipeline schedules.
-#   variables   DATABASE_SSH_KEY: a private SSH key that can log in to the servers. Type file, and not protected,
-#               because merge request pipelines do not receive protected variables.
+#   schedule    Create a weekly schedule for the default branch under Build > Pipeline schedules. Without a
+#               schedule, the certificates are never renewed.
+#   variables   DATABASE_SSH_KEY: the private SSH key for the servers, including its final newline. Type file,
+#               visible, and not protected, because merge request pipelines do not receive protected variables.
 #               AUTHORITY_SECRET: masked and protected.
 #               SUPERUSER_PASSWORD, REPLICATION_PASSWORD, PATRONI_PASSWORD and APP_PASSWORD: masked, protected, and
 #               limited to the `database` environment. Add every other variable of NAME.secrets.env in the same

@@ -10,6 +10,20 @@ check: >-
   re.findall("== (.*) ended with (.)", out) == [("plan", "0")] * 2
   and len(re.findall("work_mem.*16MB", out)) == 2
 ---
+right: The Action keeps one comment current, even when the plan fails. It leaves the other comments alone.
+main.yaml: {}
+cluster.yaml: { postgres: { configuration: { postgresql: { parameters: { work_mem: 16MB } } } } }
+world: { applied: main.yaml }
+run: >-
+  sh -c 'jq -n "[{id: 1, user: {type: \"User\"}, body: \"<!-- the plan of cluster.yaml --> copied\"},
+  {id: 2, user: {type: \"Bot\"}, body: \"<!-- the plan of staging.yaml -->\"}]" >comments.json;
+  for edit in "" s/16MB/32MB/ s/Cluster/Clutser/; do sed -i "$edit" cluster.yaml;
+  play github-actions-simple pull-request; jq -c "map(.body)" comments.json; done'
+check: >-
+  re.findall("== plan ended with (.)", out) == ["0", "0", "1"]
+  and re.findall('copied","<!-- the plan of staging.yaml -->","<.*?(16MB|32MB|could not plan)', out)
+  == ["16MB", "32MB", "could not plan"] and out.count("<!-- the plan of") == 9
+---
 right: A merge starts only the apply, which finds every secret in its environment.
 main.yaml: &main
   secretsFile: shop.secrets.env

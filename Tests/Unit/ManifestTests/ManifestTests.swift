@@ -70,7 +70,10 @@ struct ManifestTests {
     @Test("The pipelines of the examples run actions of one commit, whatever becomes of their tags")
     func actions() throws {
         let text = String(decoding: try Files.read("examples/ci/github-actions.yml"), as: UTF8.self)
-        let uses = text.split(separator: "\n").filter { $0.contains("uses:") }
+        // The user fills in the commit of Matriarch's own action.
+        let uses = text.split(separator: "\n").filter {
+            $0.contains("uses:") && !$0.hasSuffix("OWNER/matriarch@COMMIT")
+        }
         #expect(uses.count == 5)
         for line in uses {
             let words = line.split(separator: " ")
