@@ -56,11 +56,11 @@ struct HostileValueTests {
             (#""a\u202eb""#, "the invisible control character U+202E"),
         ]
         for (text, what) in refused {
-            let found = try problems("    A: \(text)\n")
+            let found = try problems("    TZ: \(text)\n")
             #expect(found.count == 1)
             #expect(
                 found.first?.hasSuffix(
-                    "error: postgres.environment.A contains \(what); expected printable text on one line"
+                    "error: postgres.environment.TZ contains \(what); expected printable text on one line"
                 )
                     == true,
                 "\(found)")
@@ -70,14 +70,14 @@ struct HostileValueTests {
             "é✓\u{1f600}",
             " lead and trail ", String(repeating: "x", count: 100_000),
         ]
-        let lines = carried.enumerated().map { "    V\($0): \(JSONValue.quote($1))\n" }.joined()
+        let lines = carried.enumerated().map { "    LC_V\($0): \(JSONValue.quote($1))\n" }.joined()
         let manifest = try Files.text("manifests/lab-three.yaml")
             .replacing("  replicas: 2\n", with: "  replicas: 2\n  environment:\n\(lines)")
         let decoded = ManifestDecoder.decode(Array(manifest.utf8), file: "m")
         #expect(decoded.problems.map(\.description) == [])
         let environment = try #require(decoded.clusters.first).postgres.environment
         for (index, text) in carried.enumerated() {
-            #expect(environment["V\(index)"] == Template(text))
+            #expect(environment["LC_V\(index)"] == Template(text))
         }
     }
 }

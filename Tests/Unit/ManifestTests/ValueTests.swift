@@ -37,14 +37,14 @@ struct ValueTests {
     func environmentText() throws {
         let values = ["1.10", "0755", "1e3", "true", "0x10", "'1'", "yes", "~x", "12:30"]
         let texts = ["1.10", "0755", "1e3", "true", "0x10", "1", "yes", "~x", "12:30"]
-        let lines = values.enumerated().map { "    V\($0): \($1)\n" }.joined()
+        let lines = values.enumerated().map { "    LC_V\($0): \($1)\n" }.joined()
         let manifest = try Files.text("manifests/lab-three.yaml")
             .replacing("  replicas: 2\n", with: "  replicas: 2\n  environment:\n\(lines)")
         let decoded = ManifestDecoder.decode(Array(manifest.utf8), file: "m")
         #expect(decoded.problems.map(\.description) == [])
         let environment = try #require(decoded.clusters.first).postgres.environment
         for (index, text) in texts.enumerated() {
-            #expect(environment["V\(index)"] == Template(text))
+            #expect(environment["LC_V\(index)"] == Template(text))
         }
     }
 

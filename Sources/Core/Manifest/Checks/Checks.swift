@@ -27,7 +27,6 @@ struct Checks {
         members()
         placement()
         dynamicConfiguration()
-        misspeltSettings()
         permanentSlots()
         localConfiguration()
         tags()
@@ -47,6 +46,7 @@ struct Checks {
         migration()
         dnsName()
         supabase()
+        unreadKeys()
     }
 
     mutating func error(

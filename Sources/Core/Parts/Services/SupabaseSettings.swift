@@ -33,12 +33,16 @@ private struct Misfit {
                 && !storage.volumes.contains { if case .path = $0.source { true } else { false } }
         },
         Misfit(
-            .auth, "does not read variables that begin with SMTP_ or MAILER_",
-            hint: "prefix their names with GOTRUE_, as in GOTRUE_SMTP_HOST"
+            .auth, "redirects users to localhost after they confirm an email address or log in",
+            hint: "set GOTRUE_SITE_URL to the public URL of your site"
         ) { auth, _ in
-            auth.environment.keys.contains {
-                ($0.hasPrefix("SMTP_") || $0.hasPrefix("MAILER_")) && !auth.has("GOTRUE_\($0)")
+            // Without mail or an OAuth provider, as after `init`, Auth redirects nobody.
+            let redirects = auth.environment.keys.contains {
+                ["GOTRUE_SMTP_HOST", "GOTRUE_HOOK_SEND_EMAIL_URI"].contains($0)
+                    || $0.hasSuffix("_REDIRECT_URI")
             }
+            return redirects && auth.endpoint("GOTRUE_SITE_URL")?.isOfOwnServer == true
+                && auth.endpoint("API_EXTERNAL_URL")?.isOfOwnServer == false
         },
         Misfit(
             .auth, "has no mail server, so users who sign up by email cannot log in",
@@ -96,6 +100,11 @@ extension Service {
     /// By the manifest's own word.
     fileprivate func has(_ variable: String) -> Bool {
         environment[variable] != nil && !defaults.contains(variable)
+    }
+
+    /// The host and port of the URL in a variable.
+    fileprivate func endpoint(_ variable: String) -> Endpoint? {
+        environment[variable].flatMap { Endpoint(written: $0.literalText, orPort: 80) }
     }
 }
 

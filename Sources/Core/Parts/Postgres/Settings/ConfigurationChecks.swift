@@ -8,6 +8,7 @@ extension Checks {
         timing(view, path)
         timesThatOverruleRecovery(view, path)
         numbers(view, path)
+        failoverSettings()
         for (key, _) in Builder.synchronous(root["postgres"]["synchronous"])
         where view[key].isPresent {
             error(
@@ -30,34 +31,6 @@ extension Checks {
 
     private mutating func refuse(_ view: View, _ found: String, hint: String) {
         if view.isPresent { error(view.keyMark, found, hint: hint) }
-    }
-
-    /// What Patroni would leave out without a word.
-    mutating func misspeltSettings() {
-        let known = PatroniSettings.standard
-        for path in ["configuration", "spiloConfiguration"] {
-            let block = root["postgres"][path]
-            for (prefix, level) in [("", block), ("postgresql.", block["postgresql"])] {
-                for (key, view) in level.entries where !view.isNull && Parameter.isOne(key) {
-                    warn(
-                        view.keyMark, "postgres.\(path).\(prefix)\(key) has no effect",
-                        hint: hint(forMisplaced: key, in: path))
-                }
-            }
-            for (key, view) in block.entries where !view.isNull && !Parameter.isOne(key) {
-                if known["postgresql"]?[key] != nil {
-                    warn(
-                        view.keyMark, "postgres.\(path).\(key) has no effect",
-                        hint: "move it to postgres.\(path).postgresql")
-                } else if path == "configuration", known[key] == nil {
-                    let names = (known.object ?? [:]).keys.sorted()
-                    warn(
-                        view.keyMark, "postgres.configuration.\(key) is not a Patroni setting",
-                        hint: Suggestion.nearest(to: key, in: names).map { "did you mean \($0)?" }
-                            ?? "Patroni ignores unknown settings")
-                }
-            }
-        }
     }
 
     /// Patroni takes whole numbers, and its own value in place of another.
@@ -154,6 +127,13 @@ extension Checks {
                 ("postgres.members.\($0.key).tags", $0.view["tags"])
             }
         for (path, view) in places {
+            for flag in ["nofailover", "nosync"] {
+                guard let text = view[flag].json?.string, !text.isEmpty, SpiloSwitches.saysNo(text)
+                else { continue }
+                warn(
+                    view[flag].mark, "\(path).\(flag) is a string, which Patroni treats as true",
+                    hint: "write false without quotes")
+            }
             let own = [view["failover_priority"], view["nofailover"]].first(where: \.isPresent)
             let isTwice = ["nofailover", "failover_priority"].allSatisfy {
                 view[$0].isPresent || everywhere[$0].isPresent
