@@ -54,6 +54,7 @@ SUITES = {
     # After a killed switchover, the pooler released its clients too early.
     "HeldClientsTests": [Tests(8, release=True)],
     "MigrationTests": [Tests(7, "sessionMode", release=True), Tests(15, "guide"), Tests(14, "faults"), Tests(10)],
+    "DiagnosisTests": [Tests(14)],
     "OperateTests": [Tests(6, release=True)],
     # `recover` could not compare a member whose WAL position was unknown.
     "RecoverTests": [Tests(12, release=True)],

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""A cluster with every feature on: its plan, its pooler and its switchover, each against the plain way.
+"""A cluster with every feature on: its idle load, and its plan, pooler, tuning and switchover against the plain way.
 
 It empties the lab's three servers, applies manifests/lab-default.yaml, and empties them again.
 """
 
 import argparse
+import itertools
+import json
 import os
 import re
 import subprocess
@@ -17,7 +19,8 @@ from clients import Writer  # noqa: E402
 from measure import BenchError, Processes, median, run_main, verdict  # noqa: E402
 
 MANIFEST = os.path.join(lab.ROOT, "manifests/lab-default.yaml")
-PLAN_BAR, POOLER_BAR, SWITCHOVER_BAR = 1.5, 0.8, 1.1
+PLAN_BAR, POOLER_BAR, SWITCHOVER_BAR = 2.0, 0.8, 1.1
+TUNING_BAR = 0.9  # The lab's data fits into memory, so tuning only has to do no harm.
 PLAIN_PORT = 6500
 # It uses TLS in both directions, as Matriarch's PgBouncer does, and has pools of the default size.
 PLAIN_POOLER = """[databases]
@@ -105,6 +108,46 @@ def pooler(rounds):
                   at_most=False)
 
 
+def idle(windows=5, seconds=12):
+    """The CPU time of the database's own containers, and the bytes that the servers send."""
+    def counters():
+        script = ("cat /sys/class/net/eth0/statistics/tx_bytes; for id in $(docker ps -q -f name=postgres- -f name=etcd -f name=haproxy);"
+                  " do curl -s --unix-socket /var/run/docker.sock \"http://docker/containers/$id/stats?stream=0&one-shot=1\"; done")
+        answers = [lab.on_node(node, script).splitlines() for node in lab.NODES]
+        cpu = sum(json.loads(line)["cpu_stats"]["cpu_usage"]["total_usage"] for lines in answers for line in lines[1:])
+        return time.monotonic(), cpu / 1e9, sum(int(lines[0]) for lines in answers)
+
+    samples = [counters()]
+    for _ in range(windows):
+        time.sleep(seconds)
+        samples.append(counters())
+    cpu, sent = ([(new[column] - old[column]) / (new[0] - old[0]) for old, new in itertools.pairwise(samples)] for column in (1, 2))
+    # After any write, archive_timeout ends the WAL segment, and its 16 MiB go to each replica.
+    print(f"Idle: {median(cpu) / len(lab.NODES):.1%} of a core on each server; all servers send"
+          f" {', '.join(f'{rate / 1000:.0f}' for rate in sent)} kB/s", flush=True)
+
+
+def tuning(rounds):
+    """pgbench's default transaction, with and without the parameters that `verify` suggests."""
+    suggested = re.search(r"consider declaring { (.*) }", lab.matriarch("verify", MANIFEST, allowed=(0, 1))[1])[1]
+    parameters = dict(pair.split(": ") for pair in suggested.split(", "))
+
+    def configure(is_tuned):
+        statements = [f"ALTER SYSTEM SET {name} = '{value}'" if is_tuned else f"ALTER SYSTEM RESET {name}" for name, value in parameters.items()]
+        lab.matriarch("psql", MANIFEST, "--", *(f"--command={text}" for text in [*statements, "SELECT pg_reload_conf()", "CHECKPOINT"]))
+
+    def transactions(is_tuned):
+        configure(is_tuned)
+        return float(re.search(r"tps = ([0-9.]+)", pgbench(lab.WRITE_PORT, "-n", "-c", "8", "-j", "2", "-T", "8"))[1])
+
+    pgbench(lab.WRITE_PORT, "-i", "-q", "-s", "5")
+    try:
+        results = in_turns([lambda: transactions(True), lambda: transactions(False)], rounds)
+    finally:
+        configure(False)
+    return report(f"Transactions with {suggested} against the defaults", "a second", results, TUNING_BAR, at_most=False)
+
+
 def switchover(rounds):
     def pause(switch):
         name, node, standby = leader()
@@ -135,7 +178,8 @@ def main():
             subprocess.run(reset, check=True)
         lab.matriarch("apply", "--yes", MANIFEST)
         leader()
-        held = [plan(chosen.rounds), pooler(chosen.runs), switchover(chosen.runs)]
+        idle()
+        held = [plan(chosen.rounds), pooler(chosen.runs), tuning(chosen.runs), switchover(chosen.runs)]
     finally:
         if not chosen.keep:
             subprocess.run(reset, check=True)

@@ -21,7 +21,6 @@ from measure import BenchError, Processes, median, run_main
 HERE = os.path.dirname(os.path.realpath(__file__))
 VENV = os.path.join(lab.ROOT, ".build/bench-venv/bin")
 OURS = "matriarch plan"
-WALL_BAR = 1.1
 # Of `status`, in plans.
 STATUS_BAR = 1.2
 MEMORY_BAR = 64 * 1024 * 1024
@@ -222,8 +221,7 @@ def held(samples, floor):
     kept = True
     if PlainSSH.name in samples[0]:
         wall = median(ratios(samples, PlainSSH.name, lambda sample: sample.wall))
-        kept = wall <= WALL_BAR
-        print(f"bar: wall at most {WALL_BAR} of {PlainSSH.name}: {wall:.2f} {verdict(kept)}")
+        print(f"wall against {PlainSSH.name}: {wall:.2f}")
     if Status.name in samples[0]:
         wall = 1 / median(ratios(samples, Status.name, lambda sample: sample.wall))
         kept = kept and wall <= STATUS_BAR

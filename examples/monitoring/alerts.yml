@@ -323,6 +323,16 @@ groups:
         for: 10m
         labels: { severity: critical }
         annotations: *FirewallNotLoaded
+      - alert: RoleCannotLogIn
+        expr: matriarch_concern{kind="login"} > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The role {{ $labels.object }} cannot log in to cluster {{ $labels.cluster }}'
+          description: >-
+            Open sessions continue, but new ones fail. Run `matriarch status` for the cause, and
+            `matriarch explain login` for the related problem codes.
+          runbook_url: 'docs/problems.md#kind-login'
       - alert: ClocksDiffer
         expr: matriarch_concern{kind="clock"} > 0
         for: 10m

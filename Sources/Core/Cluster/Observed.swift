@@ -88,6 +88,8 @@ package struct ObservedNode: Equatable, Sendable, Codable {
     package var disks: [String: ObservedDisk]?
     /// What the server has in all.
     package var memory: ByteCount?
+    /// `nil` in observations of earlier versions.
+    var capacity: ServerCapacity?
     /// Docker was told what becomes of logs, by its daemon.json or its command line; `nil`: it was not.
     package var hasLogging: Bool?
     /// ufw is enabled, and has no rule that admits docker's bridges by their names; `nil`: it is not so.

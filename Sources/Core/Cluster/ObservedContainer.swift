@@ -71,6 +71,8 @@ package struct ObservedContainer: Equatable, Sendable, Codable {
     package var staysDown: Bool?
     /// A member of etcd that fails again and again, as its data is gone; `nil`: it is there, or nobody asked.
     package var hasLostData: Bool?
+    /// Why it fails, according to docker or its log. `Observed.quotingLogs` masks this text.
+    package var lastError: String?
     /// Fields that stayed as they were when an apply made or changed it for them, with what was declared then.
     package var tried: [String: ObservedText]?
     /// What compose was told besides, for an import; in no saved observation.

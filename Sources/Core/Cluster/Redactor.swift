@@ -39,6 +39,10 @@ package struct Redactor: Sendable {
         guard value.utf8.count >= shortest else { return [] }
         var forms = [Array(value.utf8)] + base64(value)
         if value.contains(" ") { forms.append(Array(value.replacing(" ", with: "+").utf8)) }
+        // In a URL, the rest of a password with an @ is taken for the host. A whole URL has a real host there.
+        if let sign = value.utf8.firstIndex(of: UInt8(ascii: "@")), !value.holds("://") {
+            forms.append(Array(value.utf8[sign...].dropFirst()))
+        }
         let lines = value.split(whereSeparator: \.isNewline)
         if lines.count > 1 { forms += lines.filter { $0.utf8.count >= 12 }.map { Array($0.utf8) } }
         return forms

@@ -1,7 +1,7 @@
 /// How a cluster is and why: what every format, the metrics and the exit code of `status` go by.
 package struct ClusterVerdict: Sendable {
     package let health: Health
-    /// The gravest first.
+    /// The gravest first, but consequences last.
     package let causes: [Concern]
     private let cluster: ClusterName
     /// Not one server could be looked at.
@@ -16,7 +16,10 @@ package struct ClusterVerdict: Sendable {
         // What could not be checked is the reason for the verdict `unknown`, so it precedes other warnings.
         let kinds = (health == .unknown ? [.unseen] : []) + Concern.Kind.allCases
         causes = concerns.sorted { left, right in
+            if left.isConsequence != right.isConsequence { return right.isConsequence }
             if left.level != right.level { return left.level > right.level }
+            let urgent = [left, right].map { $0.kind == .cluster || $0.isRootCause }
+            if urgent[0] != urgent[1] { return urgent[0] }
             let places = [left, right].map { kinds.firstIndex(of: $0.kind) ?? 0 }
             let names = ["\(left.object)", "\(right.object)"]
             return (places[0], names[0], left.text) < (places[1], names[1], right.text)
@@ -26,7 +29,7 @@ package struct ClusterVerdict: Sendable {
     }
 
     /// `nil`: nobody has to do anything.
-    package var level: Concern.Level? { health == .absent ? nil : causes.first?.level }
+    package var level: Concern.Level? { health == .absent ? nil : causes.map(\.level).max() }
 
     /// For programs.
     var word: String { level?.rawValue ?? "ok" }

@@ -16,6 +16,8 @@ package struct Concern: Hashable, Sendable {
         case lead
         /// A process was killed for want of memory, or crashed.
         case crash
+        /// A role cannot log in with its declared password.
+        case login
         case etcd
         case etcdSpace = "etcd_space"
         /// A container, or what it says of itself.
@@ -83,6 +85,10 @@ package struct Concern: Hashable, Sendable {
     var comesBeforePlan = false
     /// It is seen to end by itself, or a step of the plan ends it.
     package var isSeenTo = false
+    /// Whether another concern explains this one, so that its own remedy would not help. See `RootCauses`.
+    var isConsequence = false
+    /// Whether it explains another concern, and none explains it.
+    var isRootCause = false
 
     /// - Parameter quote: follows the text as it is.
     init(
@@ -130,6 +136,8 @@ package struct Concern: Hashable, Sendable {
         concern.isSeenTo = true
         return kind == .unseen ? nil : concern
     }
+
+    mutating func append(quote text: String) { quote = quote.withoutFinalPeriod + text }
 
     /// The same concern in other words.
     func with(text: String) -> Concern {

@@ -25,6 +25,8 @@ package final class Concerns: Stage {
         dataInContainers()
         strangers()
         insidePostgres()
+        logins()
+        unmetNeeds()
         etcd()
         HostFirewall(draft).tell(self)
         parts()
@@ -35,10 +37,12 @@ package final class Concerns: Stage {
         age()
         maintenance()
         unseen()
-        let places = draft.steps.compactMap { $0.action.traits(in: situation.topology).target }
-        let touched = Set<Concern.Object>(
-            places.flatMap { [.container($0), .member($0.service)] })
-        return found.compactMap { $0.beside(touched) }
+        let repaired = Set<Concern.Object>(
+            draft.steps.compactMap(repairedContainer).flatMap {
+                [.container($0), .member($0.service)]
+            })
+        return RootCauses(draft).marking(
+            found.map(withLastError).compactMap { $0.beside(repaired) })
     }
 
     /// - Parameters:

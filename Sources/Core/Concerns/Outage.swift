@@ -13,12 +13,14 @@ extension Concerns {
                 remedy: "compare their data and choose which to keep: matriarch recover --dry-run")
         }
         guard let leader = health.leader else { return nobodyLeads() }
+        guard !lacksRoom(leader) else { return }
         if case .notStreaming(let reason, _) = health[leader].state {
             tellOutage(
                 code: .leaderNotReady, "\(leader) ", quote: reason,
-                remedy: "check the log: matriarch logs \(leader) --errors")
+                remedy: "check the log: matriarch logs \(leader) --errors"
+                    + promotion(insteadOf: leader))
         } else {
-            _ = lacksRoom(leader) || refuses(leader) || lacksReplicas(leader) || lacksWayIn()
+            _ = refuses(leader) || lacksReplicas(leader) || lacksWayIn()
         }
     }
 
@@ -47,7 +49,9 @@ extension Concerns {
         {
             tellOutage(
                 code: .etcdStopped, "etcd is stopped, and Patroni cannot elect a leader without it",
-                remedy: "start etcd: matriarch start")
+                remedy: etcd.contains {
+                    situation.hasNewAddress($0.address, at: ContainerPort.etcdPeer)
+                } ? nil : "start etcd: matriarch start")
             return
         }
         if certificatesHideLeader() { return }
@@ -90,11 +94,14 @@ extension Concerns {
     private func lacksRoom(_ leader: MemberName) -> Bool {
         let room = situation.live[leader].flatMap(leastRoom)
         guard let node = situation.live[leader]?.node,
-            wasRefused(room, to: leader) || room.map({ $0 < DiskRoom.logFile }) == true
+            health[leader].activity?.complaint?.holds("No space left") == true
+                && room.map({ $0 < DiskRoom.little }) == true
+                || wasRefused(room, to: leader) || room.map({ $0 < DiskRoom.logFile }) == true
         else { return false }
         let successors = situation.successors.ready.compactMap { situation.live[$0] }
         let successor = successors.first { member in
-            member.node != node && leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
+            health[leader].serves && member.node != node
+                && leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
         }
         // On a full disk, Postgres often can't say whether its archive works.
         return tellOutage(
@@ -102,7 +109,28 @@ extension Concerns {
             remedy: successor.map {
                 "switch over to \($0.name) on \($0.node): matriarch switchover --to"
                     + " \($0.name) --accept archive-gap"
-            } ?? "free up disk space on \(node)")
+            }
+                ?? "free up disk space on \(node), or enlarge the disk. Do not delete anything in pg_wal"
+                + promotion(insteadOf: leader))
+    }
+
+    /// The way out of a leader that keeps the leader lock although PostgreSQL does not start; empty otherwise.
+    private func promotion(insteadOf leader: MemberName) -> String {
+        let member = health[leader]
+        guard !member.serves,
+            member.answer?.state.isDown == true || member.answer?.state == .startFailed
+                || member.activity?.complaint != nil
+        else { return "" }
+        func end(_ name: MemberName) -> Int64 {
+            health[name].answer.flatMap { $0.receivedLocation ?? $0.location } ?? 0
+        }
+        let successors = situation.successors
+        let candidate = successors.byPriority.filter {
+            health[$0].serves && successors.roomMissing(for: $0) == nil
+                && !Rules.mayNotLead($0, situation.topology, observed)
+        }.max { end($0) < end($1) }
+        return candidate.map { ". To promote a replica instead: matriarch recover --keep \($0)" }
+            ?? ""
     }
 
     /// Room that was made since ends it. A disk may also lack something else than bytes.
@@ -129,10 +157,14 @@ extension Concerns {
         }
         let parameters = situation.desired.postgres.configuration["postgresql"]?["parameters"]
         if activity.isReadOnly == true, parameters?["default_transaction_read_only"] == nil {
+            let override = activity.overrides?.first {
+                $0.role == nil && $0.database == nil && $0.name == "default_transaction_read_only"
+            }
             return tellOutage(
                 code: .readOnlyDefault, "default_transaction_read_only is on",
-                remedy: "if that setting is no longer needed, remove it from the PostgreSQL"
-                    + " configuration")
+                remedy: "if that setting is no longer needed, "
+                    + (override.map { "reset it: \($0.resetCommand(on: leader))" }
+                        ?? "remove it from the PostgreSQL configuration"))
         }
         let database = situation.desired.postgres.database
         if activity.readOnlyDatabases?.contains(database) == true {

@@ -128,8 +128,10 @@ extension Run {
             let outcome = act.doubt.map { StepOutcome.unknown("\($0); \(late)") }
             return end(position, outcome ?? .failed(late), at: now)
         }
-        tell(position, .stepVerifying(step.id, progress: text), text: text)
         let elapsed = now - (act.verifiedSince ?? now)
+        let shown =
+            act.doubt == nil ? step.done.progressText(progress, after: elapsed) ?? text : text
+        tell(position, .stepVerifying(step.id, progress: shown), text: shown)
         verify(position, act, after: pause(position, after: elapsed), at: now)
     }
 

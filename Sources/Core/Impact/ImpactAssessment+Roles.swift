@@ -123,7 +123,11 @@ extension ImpactAssessment {
                 situation.observed.holds($0, inFiles: false)
             }) != true
         }
-        var impacts = rotated.map { newPassword(of: $0) }
+        // Somebody may have changed a password because the declared one has leaked.
+        let altered = text.rolesWithPassword.filter(situation.hasOtherPassword)
+        var impacts = Set(rotated + altered).sorted().map {
+            newPassword(of: $0, requires: altered.contains($0) ? .passwords : nil)
+        }
         let revisions = text.notes(desired.nodes.compactMap { situation.node($0.name) }).compactMap(
             \.revision)
         switch revisions.first {

@@ -38,7 +38,8 @@ extension ManifestDraft {
     func source(_ variable: String, _ place: Place) -> FoundSecrets.Place {
         FoundSecrets.Place(
             node: known.node(place.address.node) ?? Node(name: place.address.node, address: ""),
-            container: place.container, variable: variable)
+            container: place.container, variable: variable,
+            form: place.container.overriddenVariables[variable] == nil ? .whole : .amid)
     }
 
     // MARK: - Several containers

@@ -226,7 +226,9 @@ private struct NewDraft {
     private var postgres: ManifestTree.Field {
         let database = TextRule.databaseName.isMet(by: name) ? name : "app"
         let password = ManifestTree.Field("password", line: [.init("secret", "app")])
-        let parameters = ManifestTree.Field("parameters", line: [.init("wal_level", "logical")])
+        let parameters =
+            sight.tunedParameters(for: spreadOverZones.prefix(3).map { nodes[$0].name })
+            + (features.hasSupabase ? [.init("wal_level", "logical")] : [])
         let fields: [ManifestTree.Field?] = [
             image(NewManifest.images.postgres), .init("database", database),
             .init("replicas", min(nodes.count, 3) - 1),
@@ -242,8 +244,9 @@ private struct NewDraft {
                                 ? [.init(key: "memberOf", value: .words([SupabaseDeveloper.role]))]
                                 : []))
                 ]),
-            features.hasSupabase
-                ? .init("configuration", [.init("postgresql", [parameters])]) : nil,
+            parameters.isEmpty
+                ? nil
+                : .init("configuration", [.init("postgresql", [.init("parameters", parameters)])]),
         ]
         return .init("postgres", fields.compactMap(\.self))
     }

@@ -19,6 +19,9 @@ package struct ServerFacts: Equatable, Sendable {
     /// The login is neither root nor has sudo.
     var isUnprivileged = false
 
+    /// Whether all disks rotate. Virtual disks often claim that falsely, so it is never true of a virtual machine.
+    var hasOnlySpinningDisks = false
+
     package init() {}
 
     /// A look that changes nothing.
@@ -29,6 +32,9 @@ package struct ServerFacts: Equatable, Sendable {
     private static let script = """
         printf 'name %s\\n' "$(uname -n)"
         [ "$(id -u)" = 0 ] || echo unprivileged
+        if [ "$(lsblk -dno ROTA -e 1,7,11 2> /dev/null | sort -u | tr -d ' ')" = 1 ]; then
+          grep -qw hypervisor /proc/cpuinfo || systemd-detect-virt -q 2> /dev/null || echo spinning
+        fi
         ip -o addr show scope global 2> /dev/null | while read -r _ device _ address _; do
           printf 'address %s %s\\n' "$device" "$address"
         done
@@ -60,6 +66,7 @@ package struct ServerFacts: Equatable, Sendable {
                         text: String(text), prefix: prefix ?? (text.contains(":") ? 128 : 32),
                         device: words[1]))
             case ("unprivileged", 1): isUnprivileged = true
+            case ("spinning", 1): hasOnlySpinningDisks = true
             case ("port", 2): if let port = UInt16(words[1], radix: 16) { ports.insert(port) }
             case ("program", 2) where !programs.contains(words[1]): programs.append(words[1])
             default: break

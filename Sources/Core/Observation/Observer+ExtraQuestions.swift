@@ -54,6 +54,6 @@ extension Observer {
     func ask(for parts: Set<ReadingNeed>) -> PostgresActivity.Ask {
         PostgresActivity.Ask(
             withSize: parts.contains(.activity), withExtensions: parts.contains(.extensions),
-            parameters: desired.postgres.parameterNames)
+            parameters: desired.postgres.parameterNames, roles: desired.loginRoles)
     }
 }

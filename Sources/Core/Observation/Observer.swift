@@ -77,7 +77,7 @@ package struct Observer: ReadingSource {
             questions = WebQuestions(
                 by: self, about: parts, nodes: result.nodes, fresh: Set(probed),
                 answers: questions.answers)
-            await findLostEtcd(on: probed, &result.nodes)
+            await readFailureLogs(on: probed, ofEtcdOnly: !isFirst, &result.nodes)
         }
         for case .setup(let setup) in parts { await ask(setup, &result) }
         if parts.contains(.remnants) {
@@ -97,6 +97,7 @@ package struct Observer: ReadingSource {
             await questions.ask([Pages.configuration.at(place)])
         }
         questions.apply(to: &result)
+        if observed.nodes.isEmpty { await readStartupErrors(&result) }
         if parts.contains(.catalog) { result.catalog = await askCatalog(result) }
         for case .upgrade(let isRequired) in parts {
             result.upgrade = await askAboutUpgrade(result, isRequired: isRequired)
@@ -227,6 +228,7 @@ package struct Observer: ReadingSource {
             }
         }
         observed.activity = activity
+        observed.checkLogins(of: desired)
     }
 
     private struct Probed: Sendable {

@@ -234,7 +234,9 @@ package struct MemberQuestion: Sendable {
     var read: @Sendable ([UInt8]) throws -> JSONValue
 
     /// For `ExtraQuestions`.
-    var beside: String { "timeout \(limit.wholeSeconds) \(line(for: ExtraQuestions.container))" }
+    var beside: String {
+        "inside \(limit.wholeSeconds) -u \(Spilo.owner.user):\(Spilo.owner.group) \(ExtraQuestions.container) \(command)"
+    }
 
     func question(to containers: [ObservedContainer], on node: NodeName) -> Question<JSONValue> {
         Question(on: node, within: limit, read: read) {

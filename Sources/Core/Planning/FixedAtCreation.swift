@@ -105,7 +105,7 @@ extension FixedAtCreation {
     }
 
     private static let monitor = "bg_mon.listen_address"
-    fileprivate static let buffers = "shared_buffers"
+    private static let buffers = "shared_buffers"
 }
 
 extension ObservedNode {
@@ -148,30 +148,6 @@ extension PlacedMember {
     fileprivate func hasLimit(_ postgres: Postgres) -> Bool {
         (pin?.resources ?? Resources()).over(postgres.resources).memory != nil
     }
-}
-
-extension Draft {
-    /// Members that were made before they shared a server, or its memory.
-    func warnOfSharedMemory() {
-        let (postgres, kept) = (situation.desired.postgres, situation.topology.kept)
-        let parameters = postgres.spiloConfiguration["postgresql"]?["parameters"]
-        guard parameters?[FixedAtCreation.buffers] == nil else { return }
-        for node in situation.desired.nodes.map(\.name) {
-            guard let memory = situation.node(node)?.memory else { continue }
-            let greedy = situation.topology.members.filter { member in
-                member.node == node && !member.hasLimit(postgres)
-                    && situation.node(node)?.container(member.name.service) != nil
-                    && kept[member.name.service]?.parameters[FixedAtCreation.buffers] == nil
-            }.map(\.name.rawValue)
-            guard greedy.count > 2 else { continue }
-            advise(
-                code: .memoryOvercommitted,
-                "\(greedy.joined(separator: ", ")) each use a quarter of \(node)'s memory"
-                    + " for shared_buffers. Set postgres.resources.memory to at most "
-                    + ByteCount(memory.bytes / Int64(greedy.count)).rounded)
-        }
-    }
-
 }
 
 extension String {

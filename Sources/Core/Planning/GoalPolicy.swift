@@ -51,7 +51,7 @@ extension Goal {
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .proceed, restore: .ask),
                 starts: .nothing)
-        case .paused: GoalPolicy(whileUnfinished: .proceed, starts: .nothing)
+        case .paused, .etcdRebuilt: GoalPolicy(whileUnfinished: .proceed, starts: .nothing)
         case .inMaintenance:
             GoalPolicy(
                 whileUnfinished: .init(

@@ -44,6 +44,7 @@ package enum Planner {
         placement.topology.remember(observed, exposures: isClosing ? [:] : exposures)
         try placement.topology.learnAuthority(
             from: secrets, observed, mayEndFormer: options.accepted.contains(.authority))
+        placement.topology.keepUngatedChecks(observed)
         placement.topology.backupKeyring = BackupKeyring(desired, secrets, observed)
         var blueprint = try Blueprint(
             topology: placement.topology, secrets: policy.secrets == .authority ? nil : secrets)
@@ -118,6 +119,7 @@ package enum Planner {
         NetworkStage(draft).plan()
         draft.refuseForeignVolumes()
         draft.refuseMissingDisks()
+        draft.refuseLargeFiles()
         PublicAddressStage(draft).refuse()
         KeptDataStage(draft).refuse()
         NodeStage(draft).plan()
@@ -148,6 +150,8 @@ package enum Planner {
         NodeStage(draft).advise()
         EtcdStage(draft).advise()
         MemberStage(draft).advise()
+        draft.refuseToReconnectReplicas()
+        ServerNeeds(draft).review()
         PublicAddressStage(draft).advise()
     }
 }
@@ -170,5 +174,6 @@ extension Topology {
     package init(placing desired: Desired, asSeenIn observed: Observed) {
         self = Placement(desired, observed).topology
         remember(observed, exposures: Exposures.find(self, observed))
+        keepUngatedChecks(observed)
     }
 }

@@ -8,7 +8,7 @@ extension ProblemCode {
             .checkDataVolumes, .checkDataCorruption, .checkCrashes, .checkConnections,
             .checkWraparound, .checkLongTransactions, .checkReplicationSlots,
             .checkPostgresSupported, .checkMemberCertificates, .checkMigration, .checkRowSecurity,
-            .checkSupabaseAPI, .checkServicePlacement,
+            .checkSupabaseAPI, .checkServicePlacement, .checkLogins, .checkTuning,
         ])
 
     static let checkSingleLeader = Self(

@@ -8,6 +8,7 @@ extension ProblemCode {
             .etcdAllDataLost, .etcdDataDirectoryStale, .etcdMemberListsDiffer,
             .etcdMemberNameMismatch, .etcdPeerAddressInUse, .etcdPeerAddressChanged,
             .etcdCannotBecomeExternal, .etcdVersionChangeUnsupported, .etcdVersionVulnerable,
+            .etcdRebuildNeedsQuorum,
         ])
 
     static let etcdMemberUnhealthy = Self(
@@ -133,7 +134,8 @@ extension ProblemCode {
             empty data directory. Its data directory is a bind mount, which Matriarch does not empty.
             """,
         remedy: """
-            Remove the member's container, empty the directory that the message names, and apply again.
+            Remove the member's container, give the member a new name in `etcd.members`, and apply. The new \
+            member keeps its data in a volume, so you can then delete the directory.
             """)
 
     static let etcdMemberInAnotherCluster = Self(
@@ -195,8 +197,10 @@ extension ProblemCode {
             recreated.
             """,
         remedy: """
-            While the old address is still reachable, run the `etcdctl member update` command from the message \
-            for each affected member. Then apply again.
+            While etcd has a quorum, run the `etcdctl member update` command from the message for each affected \
+            member, and apply again. If most servers have already lost their old addresses, run `matriarch stop` \
+            and then `matriarch apply --accept data-loss`. That plan restarts etcd from one member's data and \
+            discards the other copies. It does not touch PostgreSQL's data.
             """)
 
     static let etcdCannotBecomeExternal = Self(
@@ -229,4 +233,15 @@ extension ProblemCode {
             who can reach etcd's ports can stop it with requests that exhaust its memory.
             """,
         remedy: "Set `etcd.image` to the version that the note names, and apply.")
+
+    static let etcdRebuildNeedsQuorum = Self(
+        "etcd-rebuild-needs-quorum", "An etcd member cannot be rebuilt without the others",
+        cause: """
+            A rebuilt member gets its data from the other members, so they must be healthy and have a quorum.
+            """,
+        remedy: """
+            Repair the other members first. If a majority is damaged, remove the containers and volumes of the \
+            damaged members, and run `matriarch recover` and then `matriarch apply`. If no intact member is \
+            left, `matriarch apply` alone creates a new etcd.
+            """)
 }

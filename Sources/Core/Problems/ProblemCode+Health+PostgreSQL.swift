@@ -159,4 +159,15 @@ extension ProblemCode {
             the query timed out, check the server's load. A full disk or a lack of free \
             connections can also be the cause.
             """)
+
+    static let loginRefused = Self(
+        "login-refused", "A declared role cannot log in", kinds: [.login],
+        cause: """
+            `ALTER ROLE` changed the role's password or disabled its login, or the password has expired. Open \
+            sessions continue, but new ones fail. For the replication user, Matriarch therefore refuses restarts \
+            and switchovers. A changed password is not detected if it is stored as an MD5 hash.
+            """,
+        remedy: """
+            Run the command from the message. To keep a new password, first put it into the role's secret.
+            """)
 }

@@ -156,4 +156,16 @@ extension ProblemCode {
             Run the command again. If the problem persists, read the component's log, and check \
             the server's load and the network to the component.
             """)
+
+    static let serverLacksResource = Self(
+        "server-lacks-resource", "A server lacks something that a container needs to start",
+        kinds: [.part],
+        cause: """
+            The manifest asks for an address that the server does not have, or for more CPUs, memory or huge \
+            pages than the server has. A plan that would start or reconfigure the container is blocked.
+            """,
+        remedy: """
+            Follow the message. If the servers were renumbered, put the new addresses into the manifest and run \
+            `matriarch plan`.
+            """)
 }

@@ -15,7 +15,7 @@ extension ProblemCode {
             .customCertificateExpiring, .postgresEndOfLife, .statisticsUnavailable,
             .containerMissing, .containerUnhealthy, .componentFailing, .componentNotAdopted,
             .outOfMemory, .processCrashed, .diskSpaceLow, .diskFillingWithWal, .clockSkew,
-            .serverInMaintenance, .stateUnknown,
+            .serverInMaintenance, .stateUnknown, .loginRefused, .serverLacksResource,
         ])
 
     static let noLeader = Self(

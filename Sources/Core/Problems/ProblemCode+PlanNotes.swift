@@ -9,6 +9,7 @@ extension ProblemCode {
     /// The notes that say that a declared setting is not in force.
     static let driftNotes: Set<ProblemCode> = [
         .changeHadNoEffect, .plaintextStillAccepted, .portsStillOpen, .caPreviousTrusted,
+        .settingOverridden, .rolePasswordChanged,
     ]
 
     static let containerAdopted = Self(

@@ -8,6 +8,7 @@ extension ProblemCode {
             .roleUnknown, .roleNoinherit, .roleHasDependencies, .roleRestrictionsLifted,
             .nothingToDrop, .extensionUnavailable, .extensionInWrongDatabase,
             .databaseLocaleDiffers, .databaseLocaleUnavailable, .collationChange,
+            .rolePasswordChanged,
         ])
 
     static let passwordMismatch = Self(
@@ -205,5 +206,16 @@ extension ProblemCode {
         remedy: """
             Declare the secret with `command:` to get its value from a program. If the text itself is the secret, \
             put it in single quotes in the secrets file. See docs/secrets.md.
+            """)
+
+    static let rolePasswordChanged = Self(
+        "role-password-changed", "A role's password was not set from its secret",
+        cause: """
+            The password was changed with `ALTER ROLE`, or the manifest has only just declared it. Clients that \
+            use the secret may be unable to log in. This counts as drift.
+            """,
+        remedy: """
+            Run `matriarch apply --accept passwords`. To keep the current password, first put it into the role's \
+            secret.
             """)
 }

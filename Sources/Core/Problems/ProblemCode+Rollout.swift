@@ -11,7 +11,7 @@ extension ProblemCode {
             .externalEtcdUnavailable, .clusterNameMismatch, .namespaceMismatch, .etcdNotDeclared,
             .etcdV3Required, .standbyCluster, .unsupportedUsers, .systemIdentifierMismatch,
             .memberOnUndeclaredServer, .projectDirectoryMismatch, .oldComposeFiles,
-            .dataLocationChanged, .unknownVolumes,
+            .dataLocationChanged, .unknownVolumes, .replicaSharesServer,
         ])
 
     static let unloggedTablesEmptied = Self(
@@ -247,5 +247,14 @@ extension ProblemCode {
         remedy: """
             Repair etcd; Matriarch does not manage an external etcd. If it requires credentials, \
             restore a copy alongside the cluster (docs/restore.md), or use `patronictl`.
+            """)
+
+    static let replicaSharesServer = Self(
+        "replica-shares-server", "A new replica shares its server with another member",
+        cause: """
+            Both members compete for the server's memory and disk, and they fail together.
+            """,
+        remedy: """
+            To gain redundancy, add a server to `nodes` before you add the replica (docs/scaling.md).
             """)
 }

@@ -93,4 +93,13 @@ extension ProblemCode {
         remedy: """
             Delete the directory manually to free the disk space.
             """)
+
+    static let fileTooLarge = Self(
+        "file-too-large", "A generated file would be too large",
+        cause: """
+            Every observation reads the generated files back, and accepts at most 1 MiB for each.
+            """,
+        remedy: """
+            Put large values into files on the server, and mount those under `volumes`.
+            """)
 }

@@ -12,7 +12,7 @@ extension ProblemCode {
             .serviceNameMismatch, .projectNetworkMismatch, .networkNotConnected, .hostNetwork,
             .hostNetworkPorts, .etcdLoopbackOnly, .portsExposed, .plaintextAllowed,
             .plaintextRestricted, .plaintextStillAccepted, .portsStillOpen, .dockerUserNamespace,
-            .removedServerCredentials,
+            .removedServerCredentials, .fileTooLarge,
         ])
 
     static let serverUnreachable = Self(

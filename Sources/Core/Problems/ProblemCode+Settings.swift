@@ -5,6 +5,7 @@ extension ProblemCode {
             .parameterDecreaseMixed, .configurationNeedsLeader, .slotsNeedWalLevel,
             .slotsKeyConflict, .hbaBlocksReplication, .hbaBlocksHaproxy, .supabaseNoMailServer,
             .supabaseNoPublicUrl, .supabasePlainGateway, .supabaseStudioPassword, .supabaseUploads,
+            .settingOverridden, .settingMadeInSQL, .memorySettingTooLarge,
         ])
 
     static let parameterDecreaseMixed = Self(
@@ -130,5 +131,40 @@ extension ProblemCode {
             """,
         remedy: """
             Back up that volume yourself, or keep the uploads in object storage (docs/supabase.md).
+            """)
+
+    static let settingOverridden = Self(
+        "setting-overridden", "A setting made in SQL overrides the manifest",
+        cause: """
+            `ALTER SYSTEM`, `ALTER DATABASE` and `ALTER ROLE` take precedence over Patroni's configuration. This \
+            override contradicts a declared parameter, or a setting that synchronous replication, backups, TLS \
+            or durability depend on. It counts as drift. No plan resets it, because it may be an emergency fix.
+            """,
+        remedy: """
+            Run the command from the message. Settings of roles and databases change only for new sessions, and \
+            some parameters need `matriarch restart`. To keep the override instead, declare the same value or \
+            remove the parameter from the manifest.
+            """)
+
+    static let settingMadeInSQL = Self(
+        "setting-made-in-sql", "A setting was made in SQL, outside the manifest",
+        cause: """
+            `ALTER SYSTEM` changed a parameter on one member, so a failover can change its value. Or a role that \
+            the manifest does not declare overrides a declared setting. Neither counts as drift.
+            """,
+        remedy: """
+            Declare the parameter in the manifest and apply, then run the command from the message. A role's \
+            setting that is intended needs no action.
+            """)
+
+    static let memorySettingTooLarge = Self(
+        "memory-setting-too-large", "A memory setting is too large for the server",
+        cause: """
+            `shared_buffers` takes at least three quarters of the server's memory, another parameter can take \
+            more than half of a member's memory, or a container's limit exceeds the server's memory. The kernel \
+            may kill processes under load.
+            """,
+        remedy: """
+            Lower the setting that the note names, and apply.
             """)
 }

@@ -26,3 +26,13 @@ struct ServerProgram {
         }.joined()
     }
 }
+
+extension String {
+    /// A shell script without its comments and indentation, for the probe, which has to fit into one SSH packet.
+    var minified: String {
+        utf8.split(separator: UInt8(ascii: "\n")).map { $0.drop { $0 == UInt8(ascii: " ") } }
+            .filter { !$0.starts(with: "# ".utf8) }.map {
+                String(decoding: $0, as: UTF8.self) + "\n"
+            }.joined()
+    }
+}

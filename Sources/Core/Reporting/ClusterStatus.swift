@@ -83,8 +83,11 @@ package struct ClusterStatus: Sendable {
     /// What to do next, the most urgent first; empty: nothing.
     var next: [String] {
         // While nobody can write, and where no step of a plan would help.
-        let urgent = verdict.causes.filter { $0.kind == .cluster || $0.comesBeforePlan }
-            .compactMap(\.remedy)
+        let causes = verdict.causes.filter { !$0.isConsequence }
+        let urgent = causes.filter {
+            $0.kind == .cluster || $0.comesBeforePlan || $0.isRootCause && !$0.isSeenTo
+        }
+        .compactMap(\.remedy)
         if let last, last.isRunning {
             let who = last.record.author.who
             return ["\(who) is applying changes. When the apply has finished, run status again"]
@@ -116,7 +119,7 @@ package struct ClusterStatus: Sendable {
         if stepsToDeclared > 0, !isBlocked {
             acts.append("to see the pending changes, run: matriarch plan")
         }
-        acts += verdict.causes.filter { isBlocked || !$0.isSeenTo }.compactMap(\.remedy)
+        acts += causes.filter { isBlocked || !$0.isSeenTo }.compactMap(\.remedy)
         if acts.isEmpty, !plan.alarms.isEmpty { acts = ["for details, run: matriarch plan"] }
         var seen: Set<String> = []
         return Array(acts.filter { seen.insert($0).inserted }.prefix(4))

@@ -11,11 +11,16 @@ extension Look {
         if topology.desired.postgres.replicas > 0 { promises.append(replication) }
         if let setting = StrictMode.setting(in: observed.configuration?.value) {
             let name = "a replica confirms commits"
+            let override = health.leading?.activity?.overrides?.first {
+                $0.defeatsSynchronousCommit && $0.affectsDeclaredRole(of: topology.desired)
+            }
             promises.append(
-                health.foreignConfirmation.map {
+                (health.foreignConfirmation ?? override?.text).map {
                     Promise(
                         code: .checkSynchronousCommit, name, .broken, $0,
-                        remedy: "see matriarch status")
+                        remedy:
+                            "see matriarch \(health.foreignConfirmation == nil ? "plan" : "status")"
+                    )
                 }
                     ?? promise(
                         code: .checkSynchronousCommit, name,
@@ -61,7 +66,7 @@ extension Look {
         let found = plan.verdict(in: topology).causes.filter {
             kinds.contains($0.kind) && objects?.contains($0.object) != false
         }
-        let isBroken = found.first.map { $0.level >= level } ?? false
+        let isBroken = found.contains { $0.level >= level }
         return Promise(
             code: code, name, isBroken ? .broken : measured.value == nil ? .unknown : .holds,
             found.isEmpty
@@ -103,6 +108,10 @@ extension Look {
             (
                 .checkDataCorruption, "no data is corrupted", [.damage],
                 inside("no corruption was reported")
+            ),
+            (
+                .checkLogins, "declared roles can log in", [.login],
+                inside("no password was changed or has expired")
             ),
             (.checkCrashes, "no process was killed", [.crash], .known("no recent crashes")),
             (

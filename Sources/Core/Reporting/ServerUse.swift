@@ -8,6 +8,7 @@ package struct ServerUse: Equatable, Sendable {
     var connections: [Connections] = []
     /// Members that did not say how many they have.
     var uncounted: [String] = []
+    var queries: [ExpensiveQuery] = []
 
     struct Container: Equatable, Sendable {
         var name: String
@@ -42,6 +43,10 @@ package struct ServerUse: Equatable, Sendable {
                     -e PGAPPNAME=matriarch -e PGOPTIONS=\(Command.ownNames) \
                     \(try ShellWord.quote(container)) \
                     psql -X -q -w -A -t -F ' ' -U postgres -d postgres -c \(ShellWord.quoted(clients))) &
+                    printf '%s\\n' "$(printf '%s\\n' \(ShellWord.quoted(ExpensiveQuery.script)) | timeout 5 docker exec -i \
+                    -e PGAPPNAME=matriarch -e PGOPTIONS='\(Command.ownNames) --statement_timeout=4s' \
+                    \(try ShellWord.quote(container)) \
+                    psql -X -q -w -A -t -U postgres -d postgres -v \(try ShellWord.quote("member=\(name)")))" &
 
                     """
             }
@@ -63,6 +68,10 @@ package struct ServerUse: Equatable, Sendable {
             case ("connections", 4):
                 guard let open = Int(words[2]), let allowed = Int(words[3]) else { continue }
                 connections.append(Connections(member: words[1], open: open, allowed: allowed))
+            case ("query", 2...):
+                queries += [
+                    (try? JSONText.value(of: line.utf8.dropFirst(6))).flatMap(ExpensiveQuery.init)
+                ].compactMap(\.self)
             case ("connections", 2): uncounted.append(words[1])
             case ("container", 4...):
                 containers.append(
@@ -99,7 +108,8 @@ package struct ServerUse: Equatable, Sendable {
             connections.isEmpty ? nil : "connections \(connections.joined(separator: ", "))",
             look.observed.roundTrips.map { "round trips \($0.text)" },
         ].compactMap { $0.map { $0.safeForTerminal + "\n" } }
-        return lines.isEmpty ? table : "\(table)\n\(lines.joined())"
+        return (lines.isEmpty ? table : "\(table)\n\(lines.joined())")
+            + ExpensiveQuery.table(uses.flatMap(\.queries), style)
     }
 
     private var busiest: String {
@@ -123,6 +133,7 @@ package struct ServerUse: Equatable, Sendable {
                         "allowed": .int(Int64($0.allowed)),
                     ])
                 }),
+            "queries": queries.isEmpty ? nil : .array(queries.map(\.json)),
             "uncounted_members": uncounted.isEmpty ? nil : .strings(uncounted),
         ])
     }

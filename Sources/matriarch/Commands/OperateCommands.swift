@@ -77,29 +77,33 @@ struct RestartCommand: AsyncParsableCommand {
 struct RebuildCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rebuild",
-        abstract: "Replace a replica's data with a copy of the leader's.",
+        abstract: "Replace the data of a replica or an etcd member with a new copy.",
         discussion: """
             Use this for a replica that does not recover on its own or after `restart`. The \
             replica's data is deleted. If that data may contain rows that no other member has, \
             the plan says so and requires --accept data-loss.
+
+            An etcd member is removed from etcd, and joins again without its data. All other \
+            etcd members must be healthy.
 
             \(Help.hazards([.dataLoss, .outage, .unfinished]))
 
             Examples:
 
               matriarch rebuild cluster.yaml postgres-3
+              matriarch rebuild cluster.yaml etcd-2
             """)
 
     @OptionGroup var operation: OperationOptions
 
-    @Argument(help: "The replica to rebuild.", completion: ManifestNames.members.completion)
+    @Argument(
+        help: "The replica or etcd member to rebuild.", completion: ManifestNames.members.completion
+    )
     var member: String
 
     func run() async throws {
-        let name = MemberName(member)
-        try await operation.reach { look in
-            .rebuilt(name, since: look.observed.members[name]?.value?.startedAt)
-        }
+        let name = member
+        try await operation.reach { $0.rebuild(of: name) }
     }
 }
 

@@ -35,7 +35,8 @@ struct StatusCommand: AsyncParsableCommand {
 
     @Flag(
         help:
-            "Also show load, memory, disks, open connections and round trips. Takes a few seconds.")
+            "Also show load, memory, disks, connections, round trips and the most expensive queries."
+    )
     var detailed = false
 
     @Flag(help: "Refresh every two seconds until Ctrl-C, and highlight changes.")

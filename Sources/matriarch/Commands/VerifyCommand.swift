@@ -76,16 +76,22 @@ struct VerifyCommand: AsyncParsableCommand {
             for _ in 0..<2 where look.observed.backups?.isBeingAsked == true {
                 look = try await session.look(at: desired, asking: [.roundTrips])
             }
-            let facts = await session.nodes.ask(look.withUntoldAddress) {
+            let facts = await session.nodes.ask(
+                desired.nodes.map(\.name).filter { !look.unseen.contains($0) }
+            ) {
                 ServerFacts.question(on: $0)
             }
-            let places = look.closedPorts(facts)
+            let places = look.closedPorts(facts.filter { look.withUntoldAddress.contains($0.key) })
             let open = await session.nodes.ask(places.keys) {
                 OpenPorts.question(on: $0, places[$0] ?? [])
             }
             let tried = await session.nodes.ask(look.trials()).sorted { $0.key.name < $1.key.name }
                 .map { $1.value ?? Promise(code: $0.code, $0.name, .unknown, $1.reason ?? "") }
-            return (look, [look.closedPorts(open, of: places)].compactMap(\.self) + tried)
+            return (
+                look,
+                [look.tuningCheck(facts), look.closedPorts(open, of: places)].compactMap(\.self)
+                    + tried
+            )
         }
         let promises = look.promises() + tried
         guard isWriting else { return promises }

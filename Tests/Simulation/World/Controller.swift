@@ -85,7 +85,7 @@ final class Controller: NodeShell, WebClient, NodeHolder {
         let isForBackups = !isLook && query.script.text.holds(Backups.program)
         let isForLeader = !isLook && query.script.text.holds("IDENTIFY_SYSTEM")
         let isForPooler = !isLook && query.script.text.holds("SHOW POOLS")
-        let isForEtcd = !isLook && query.script.text.holds("already been bootstrapped")
+        let isForEtcd = !isLook && query.script.text.holds("docker logs --tail 200")
         let asksPostgres = query.script.text.holds("pg_stat_progress_basebackup")
         let answer = world.state.withLock { state -> [UInt8]? in
             Simulated.advance(&state, to: now)

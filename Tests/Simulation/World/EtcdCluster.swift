@@ -129,7 +129,7 @@ extension World {
                 && etcdData[VolumeKey(node: node, volume: container.dataVolume)] == nil
                 && etcd.members.contains { $0.name == container.spec.service.rawValue }
         }
-        return Array((isGone ? "gone\n" : "").utf8)
+        return Array((isGone ? "member has already been bootstrapped\n" : "").utf8)
     }
 
     /// One run of a member's container, told from every other.

@@ -256,8 +256,11 @@ private struct Diary: DeclaredPart {
         var seen = try await observer(Self.referenceWorld()).observe().nodes
         func ask() async -> [String] {
             let world = World(
-                scripts: ["hil-1": CommandResult(status: .exited(0), output: "gone\n".bytes)])
-            await observer(world).findLostEtcd(on: ["hil-1"], &seen)
+                scripts: [
+                    "hil-1": CommandResult(
+                        status: .exited(0), output: "has already been bootstrapped\n".bytes)
+                ])
+            await observer(world).readFailureLogs(on: ["hil-1"], ofEtcdOnly: true, &seen)
             return world.asked
         }
         #expect(await ask() == [])

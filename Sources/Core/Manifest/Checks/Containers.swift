@@ -6,6 +6,12 @@ extension Checks {
         for (path, view) in parts {
             for (name, value) in view["environment"].entries {
                 let place = "\(path).environment.\(name)"
+                if name.utf8.count + (value.text?.utf8.count ?? 0) + 2 > 128 << 10 {
+                    error(
+                        value.keyMark,
+                        "\(place) is larger than 128 KiB, which Linux cannot pass to a program",
+                        hint: "mount the value as a file instead")
+                }
                 if let hint = reserved(name, in: path) {
                     error(value.keyMark, "\(place) cannot be declared", hint: hint)
                 }

@@ -78,7 +78,10 @@ package enum DockerAnswer {
             foreignVolumes: foreignVolumes(value["Mounts"], project: project),
             directory: all["com.docker.compose.project.working_dir"], brought: brought,
             isImageGone: brought == nil ? true : nil,
-            staysDown: staysDown(host?["RestartPolicy"]))
+            staysDown: staysDown(host?["RestartPolicy"]),
+            lastError: state?["Error"]?.string.flatMap {
+                status.isDown && !$0.isEmpty ? $0.cut(toBytes: 4096) : nil
+            })
     }
 
     /// Ports of the host that running containers of other projects hold: `GET /containers/json`.

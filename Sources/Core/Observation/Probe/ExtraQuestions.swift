@@ -52,13 +52,13 @@ package struct ExtraQuestions: Hashable, Sendable {
     /// Where runc can't, it ends with 255 before it has started anything, or with 1 before version 1.1. Then docker
     /// does it, or says why not. runc hands signals on to the program and waits for it, so only KILL ends a wait for
     /// one that hangs. As with docker, that program itself goes on.
-    private static let inside = #"""
+    static let inside = #"""
         inside() {
             seconds=$1 status=255
             shift
             if [ -w \#(runcState) ]; then
-                timeout -s KILL "$seconds" runc --root \#(runcState) exec "$@" 2>/dev/null 4>&-
-                status=$?
+                timeout -s KILL "$seconds" runc --root \#(runcState) exec "$@" 2>/dev/null 4>&- &&
+                    status=0 || status=$?
             fi
             case $status in
                 1 | 126 | 127 | 255) timeout "$seconds" docker exec "$@" ;;
@@ -66,7 +66,7 @@ package struct ExtraQuestions: Hashable, Sendable {
                 *) return "$status" ;;
             esac
         }
-        """#
+        """#.minified
 
     /// Where docker has runc keep what it knows of the containers. Only root may write there.
     static let runcState = "/run/docker/runtime-runc/moby"
@@ -132,7 +132,7 @@ extension NodeProbe {
             with=client
         fi
 
-        """#
+        """#.minified
 }
 
 extension ExtraQuestions {

@@ -77,6 +77,7 @@ extension NodeProbe {
         node.memory = sections["memory"].flatMap { Int64($0) }.flatMap {
             (0..<1 << 50).contains($0) ? .kibibytes($0) : nil
         }
+        node.capacity = sections["capacity"].map(ServerCapacity.init)
         node.machine = sections["machine"].flatMap { (1...100).contains($0.utf8.count) ? $0 : nil }
         node.hasLogging = sections["logs"] == "told" ? true : nil
         node.remapsUsers = sections["userns"] == "remapped" ? true : nil
@@ -258,6 +259,7 @@ extension NodeProbe {
                     }
                     container.extras = DockerAnswer.extras(
                         document, image: images[container.imageID])
+                    container.takeEffectiveVariables()
                     container.findOwnPorts()
                     containers.append(container)
                 }

@@ -155,6 +155,8 @@ package enum NodeProbe {
         done
         section disks "$space"
         if [ -r /proc/meminfo ]; then read -r _ memory _ </proc/meminfo; section memory "$memory"; fi
+        section capacity "$(grep -sHE '^(Huge|[0-9])' /proc/meminfo /sys/devices/system/cpu/online \
+            /proc/sys/net/ipv4/ip_nonlocal_bind; ip -o addr 2>/dev/null)"
 
         # Each start of a kernel has an id, and each container on it processes of its own. A machine-id
         # would not do: copies of a virtual machine share it.
@@ -271,5 +273,5 @@ package enum NodeProbe {
         printf '\n'
         ends "$status"
 
-        """#
+        """#.minified
 }

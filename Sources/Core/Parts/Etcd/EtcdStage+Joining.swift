@@ -81,10 +81,13 @@ extension EtcdStage {
     }
 
     /// etcd lets go a member that has no data any more.
-    func forget(_ member: EtcdMember, after: [StepID], guards: [Guard] = []) -> StepID {
+    func forget(
+        _ member: EtcdMember, after: [StepID], guards: [Guard] = [], because cause: Cause? = nil
+    ) -> StepID {
         draft.add(
             "remove-etcd:\(member.name)", .etcd(.remove, member.name),
-            because: [.broken("etcd lists \(member.name), but its data is gone")], after: after,
+            because: [cause ?? .broken("etcd lists \(member.name), but its data is gone")],
+            after: after,
             guards: [.etcdHealthy(besides: [member.name])] + guards,
             done: .etcdMemberAbsent(member.name))
     }
@@ -161,7 +164,8 @@ extension EtcdStage {
     /// etcd takes a member's data for the membership that it was made in: whoever joins starts with
     /// none, so what an earlier membership left goes first.
     func rejoin(
-        _ member: EtcdMember, _ container: ObservedContainer?, after: [StepID]
+        _ member: EtcdMember, _ container: ObservedContainer?, after: [StepID],
+        because reason: String? = nil
     ) -> [StepID] {
         guard container != nil || hasVolume(member) else {
             return join(member, after: after)
@@ -171,12 +175,15 @@ extension EtcdStage {
         case .path(let path):
             draft.block(
                 code: .etcdDataDirectoryStale, member.name,
-                seen: isLost
-                    ? "its data in \(path) on \(member.node) is gone, so its container keeps failing"
-                    : "it was removed from etcd, but \(path) on \(member.node) still"
-                        + " contains its old data",
+                seen: reason != nil
+                    ? "its data is in \(path) on \(member.node), and Matriarch deletes only volumes"
+                    : isLost
+                        ? "its data in \(path) on \(member.node) is gone, so its container keeps failing"
+                        : "it was removed from etcd, but \(path) on \(member.node) still"
+                            + " contains its old data",
                 expected: "a clean data directory, so that the member can rejoin etcd",
-                remedy: "Remove its container and empty \(path) on \(member.node), then try again."
+                remedy:
+                    "Remove its container, give the member a new name in etcd.members, and apply. The new member keeps its data in a volume."
             )
             return after
         case .volume(let volume):
@@ -193,9 +200,10 @@ extension EtcdStage {
                     : container == nil ? "remove its volume" : "remove its container",
                 because: [
                     .broken(
-                        (isLost
-                            ? "it has lost its data and rejoins as a new member"
-                            : "it was removed from etcd earlier, so its old data cannot be reused")
+                        (reason
+                            ?? (isLost
+                                ? "it has lost its data and rejoins as a new member"
+                                : "it was removed from etcd earlier, so its old data cannot be reused"))
                             + (witness.map { "; \($0)" } ?? ""))
                 ],
                 after: after, guards: guards, done: .commandSucceeded, limit: .seconds(120),

@@ -43,7 +43,8 @@ struct EtcdStage: Stage {
         draft.prepared += room
         defer { if draft.etcd.isEmpty { draft.etcd = room } }
         guard let listed = Rules.etcdMembers(situation.observed) else {
-            return bringQuorumBack()
+            if !moveToNewAddresses() { bringQuorumBack() }
+            return
         }
         var last: [StepID] = []
         guard !hasOtherNames(listed) else { return }
@@ -177,15 +178,18 @@ struct EtcdStage: Stage {
         guard !peer.peerURLs.contains(url) else { return true }
         let id = String(peer.id, radix: 16)
         let project = situation.desired.project
+        let running =
+            runs(member) ? member : situation.desired.etcd.members.first(where: runs) ?? member
         draft.block(
             code: .etcdPeerAddressChanged, member.name,
             seen: "its peer URL in etcd is \(peer.peerURLs.joined(separator: ", "))",
             expected: "\(url), its address after this change",
-            remedy:
-                "Update the peer URL in etcd while the old address is still reachable. Run on"
-                + " \(member.node): cd \(project.directory) && docker compose -p \(project.name) exec"
-                + " \(member.composeService) etcdctl member update \(id) --peer-urls=\(url)."
-                + " Repeat this for each member, then try again.")
+            remedy: Rules.etcdMembers(situation.observed) == nil
+                ? remedyWithoutQuorum
+                : "Update the peer URL in etcd while etcd still has a quorum. Run on"
+                    + " \(running.node): cd \(project.directory) && docker compose -p \(project.name) exec"
+                    + " \(running.composeService) etcdctl member update \(id) --peer-urls=\(url)."
+                    + " Repeat this for each member, then try again.")
         return false
     }
 

@@ -5,6 +5,8 @@ struct FoundEtcd: Action.Task {
     static let copies = "etcd-before-recover-"
 
     var member: EtcdName
+    /// The member's new peer URL. With it, the container stays stopped, because it has to be recreated.
+    var peerURL: String?
 
     var json: JSONValue { .term("etcd", verb: "found", etcd: member) }
 
@@ -25,6 +27,7 @@ struct FoundEtcd: Action.Task {
         }
         let program = ServerProgram(PackageResources.force_new_cluster_sh).text(with: [
             "id": container.id, "data": mount?.target ?? DataPlace.etcdData, "copies": Self.copies,
+            "peer_url": peerURL ?? "",
         ])
         let image = SetDataAside.image(of: try ShellWord.quote(container.id))
         let script = try TrustedPath.entering(facts.project) + "image=\(image)\n" + program

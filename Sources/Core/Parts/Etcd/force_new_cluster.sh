@@ -4,6 +4,7 @@
 #   image    that container's image
 #   data     the directory in the container that has the member's data
 #   copies   the start of the copy's path, relative to the project directory
+#   peer_url the member's new peer URL, if it has one
 words=$(docker inspect -f '{{range .Config.Cmd}}{{println .}}{{end}}' "$id")
 set --
 while IFS= read -r word; do
@@ -14,7 +15,7 @@ END
 alone=$id-alone
 restart() {
     docker rm -f "$alone" > /dev/null 2>&1 || :
-    docker start "$id" > /dev/null
+    [ -n "$peer_url" ] || docker start "$id" > /dev/null
 }
 docker rm -f "$alone" > /dev/null 2>&1 || :
 trap restart EXIT
@@ -42,4 +43,8 @@ until docker exec -e ETCDCTL_API=3 "$alone" etcdctl --command-timeout=5s endpoin
     fi
     sleep 0.3
 done
+if [ -n "$peer_url" ]; then
+    member=$(docker exec -e ETCDCTL_API=3 "$alone" etcdctl member list)
+    docker exec -e ETCDCTL_API=3 "$alone" etcdctl member update "${member%%,*}" --peer-urls="$peer_url" > /dev/null
+fi
 docker stop -t 30 "$alone" > /dev/null

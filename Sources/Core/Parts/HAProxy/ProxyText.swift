@@ -40,7 +40,8 @@ struct ProxyText {
     private var settings: String {
         let members = topology.places
         let needsNames = members.contains { !$0.host.isAddressLiteral } || proxy.gatewayPort != nil
-        return head(resolvingNames: needsNames) + listeners(of: members) + gateway + zoneComment
+        return head(resolvingNames: needsNames) + listeners(of: members)
+            + (gate?.frontend(for: members) ?? "") + gateway + zoneComment
     }
 
     /// - Parameter isBackup: whether a member is used only while none of the others is available.
@@ -105,7 +106,7 @@ struct ProxyText {
             # Edit the manifest instead; changes here are overwritten.
             global
               # Each of writes and reads may take all of its own; the rest is for the statistics.
-              maxconn \(2 * proxy.maxConnections + 100)
+              maxconn \(totalConnections)
               # A reload hands the listening sockets over through it: no connection is refused.
               stats socket /tmp/haproxy.sock mode 600 level admin expose-fd listeners\(console)
               # After a reload the old process keeps its sessions as long as they may be idle.
@@ -141,6 +142,26 @@ struct ProxyText {
               stats uri /
 
             """
+    }
+
+    private var gate: CheckGate? {
+        topology.withUngatedChecks.contains(node) ? nil : CheckGate(proxy)
+    }
+
+    /// The gate must get a connection even while every other listener is at its limit, or all checks would fail.
+    private var totalConnections: Int {
+        guard gate != nil else { return 2 * proxy.maxConnections + 100 }
+        let listeners = 2 + gateway.split(separator: "\n").count { $0.hasPrefix("  bind ") }
+        return listeners * proxy.maxConnections + 100 + 3 * topology.places.count
+    }
+
+    private func check(_ method: String, _ path: String) -> String {
+        gate?.check(method, path) ?? "option httpchk \(method) \(path)"
+    }
+
+    /// A client connection that fails triggers a check at once.
+    private var observing: String {
+        gate == nil ? "" : " observe layer4 error-limit 1 on-error fastinter"
     }
 
     private var times: Recovery.Times {
@@ -194,26 +215,26 @@ struct ProxyText {
 
             \(aboutLeaderChecks(times))
             backend pg_write\(rules)
-              option httpchk OPTIONS /primary
+              \(check("OPTIONS", "/primary"))
               http-check expect status 200
               default-server \(Self.leaderChecks(times))
-              default-server on-marked-down shutdown-sessions
+              default-server on-marked-down shutdown-sessions\(observing)
             \(servers)
             # New sessions go to replicas that stream and are at most this many bytes behind. One that falls
             # further back keeps the sessions that it has. Patroni before 3.0.4 does not tell who streams.
             backend pg_read\(rules)
               balance leastconn
-              option httpchk GET /replica?lag=\(proxy.maxReadLag.bytes)
+              \(check("GET", "/replica?lag=\(proxy.maxReadLag.bytes)"))
               http-check expect rstring '\(Self.isFed)'
               http-check expect status 200
-              default-server inter 1s fastinter 500ms downinter 1s fall 3 rise 1
+              default-server inter \(gate == nil ? "1s fastinter 500ms" : "2s fastinter 200ms") downinter 1s fall 3 rise 1\(observing)
             \(readers)
             # Whoever runs as a replica, however old its rows are.
             backend pg_replicas\(rules)
               balance leastconn
-              option httpchk OPTIONS /replica
+              \(check("OPTIONS", "/replica"))
               http-check expect status 200
-              default-server inter 2s fastinter 500ms downinter 1s fall 3 rise 1
+              default-server inter \(gate == nil ? 2 : 10)s fastinter 500ms downinter 1s fall 3 rise 1\(observing)
             \(servers)
             """
     }

@@ -251,9 +251,9 @@ def survey(migration: Migration) -> dict[str, Any]:
 
 
 def progress(migration: Migration) -> dict[str, Any]:
-    """How far the initial copy is. Answers as soon as it is complete, and after two seconds at the latest."""
+    """How far the initial copy is. Answers as soon as it is complete, and after ten seconds at the latest."""
     cluster = migration.cluster
-    wait_until(lambda: all(cluster.subscribed().values()), 2, 0.05)
+    wait_until(lambda: all(cluster.subscribed().values()), 10, 0.3)
     total, copied = (dict(side.relations("relkind = 'r'", "name, coalesce(pg_table_size(oid), 0)"))
                      for side in (migration.source, cluster))
     tables = cluster.subscribed()

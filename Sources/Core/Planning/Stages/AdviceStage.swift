@@ -19,6 +19,23 @@ struct AdviceStage: Stage {
         if !situation.live.isEmpty { EscapedPasswords(draft).tell() }
         addPausedReplay()
         addHalfMade()
+        addSharedServers()
+    }
+
+    private func addSharedServers() {
+        guard !situation.desired.isSingleNode, !situation.isFirstStart else { return }
+        let members = situation.topology.members
+        for member in members where draft.new.contains(member.name) && !situation.hasData(member) {
+            guard
+                let other = members.first(where: {
+                    $0.node == member.node && $0.name != member.name
+                })
+            else { continue }
+            draft.advise(
+                code: .replicaSharesServer,
+                "\(member.name) shares \(member.node) with \(other.name), so it does not protect against the loss of that server"
+            )
+        }
     }
 
     /// What a recreation that was cut short leaves beside the container that it was to replace.

@@ -11,6 +11,8 @@ struct GoalStage: Stage {
             StopStartStage(draft).start(on: node, first: first)
             if node == nil { draft.removeRestoreRecords() }
             return
+        case .etcdRebuilt(let name, let container):
+            return EtcdStage(draft).rebuild(name, replacing: container)
         case .etcdFounded: return RecoverStage(draft).found()
         case .recovered(let kept, let chosen, let aside):
             RecoverStage(draft).recover(kept, as: chosen, keepingAside: aside)
@@ -63,9 +65,10 @@ struct GoalStage: Stage {
         case .inMaintenance(let node): StopStartStage(draft).stop(on: node, leader: leader)
         case .migration(let goal): MigrationStage.plan(goal, in: draft)
         case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored, .prepared,
-            .certificatesRenewed, .destroyed, .upgradeUndone:
+            .certificatesRenewed, .destroyed, .upgradeUndone, .etcdRebuilt:
             return
         }
+        draft.refuseToReconnectReplicas()
     }
 
     /// One that is declared and runs.

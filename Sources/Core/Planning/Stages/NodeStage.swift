@@ -6,7 +6,6 @@ struct NodeStage: Stage {
     func advise() {
         draft.tellOfOtherDisks()
         draft.tellOfLeftovers()
-        draft.warnOfSharedMemory()
         draft.tellOfTried()
         draft.tellOfIdleTags()
     }

@@ -24,7 +24,7 @@ package struct SavedObservation: Equatable, Sendable {
     ) {
         self.madeAt = madeAt
         self.cluster = cluster
-        self.observed = observed.quotingLogs(by: observed.redactor())
+        self.observed = observed.quotingLogs(by: isForOthers ? nil : observed.redactor())
             .withDigests(under: key, isForOthers: isForOthers)
         if isForOthers {
             (self.observed.activity, self.observed.catalog) = (nil, nil)

@@ -89,6 +89,13 @@ extension PostgresActivity {
         unloggedTables = Array(after("unlogged ").compactMap(Self.unloggedTable).prefix(100))
         certificate = Self.certificate(after("certificate "))
         settings = lines.lazy.compactMap(Self.settings).first
+        func row(_ key: String) -> [JSONValue]? {
+            lines.first { $0.starts(with: "{\"\(key)\"".utf8) }.flatMap {
+                try? JSONText.value(of: $0)[key]?.array
+            }
+        }
+        overrides = row("overrides")?.prefix(200).map(SettingOverride.init)
+        logins = row("logins")?.prefix(1000).map(StoredLogin.init)
         damage = after("damaged ").first.map(Self.words)
         if archiving?.reason == nil { archiving?.reason = after("archive ").first.map(Self.words) }
         refusal = lines.lazy.compactMap(Self.refusal).first

@@ -8,6 +8,8 @@ extension PostgresActivity {
         var withExtensions = false
         /// Those whose values are told.
         var parameters: [String] = []
+        /// The roles whose logins are checked.
+        var roles: [String] = []
 
         var limit: Duration { .seconds(withSize || withExtensions ? 25 : 15) }
 
@@ -19,7 +21,7 @@ extension PostgresActivity {
             return """
                 -e PGAPPNAME=matriarch -e PGOPTIONS=\(Command.ownNames) \
                 \(container) sh -c \(ShellWord.quoted(inside)) sh \
-                \(ShellWord.quoted(activity + values(of: parameters))) \
+                \(ShellWord.quoted(activity + values(of: parameters) + SettingOverride.row(for: parameters) + StoredLogin.row(for: roles))) \
                 \(withSize ? ShellWord.quoted(size) : "''") \
                 \(inEach.isEmpty ? "''" : ShellWord.quoted(databases)) \(ShellWord.quoted(inEach))
                 """
@@ -114,7 +116,7 @@ extension PostgresActivity {
                 grep -aiE "error|critical|fatal|denied|not found" | tail -n 1 | sed "s/^/archive /"
         done
         exit 0
-        """#
+        """#.minified
 
     /// When the container's first process began, in seconds since the epoch: the log of an earlier one says
     /// nothing of this. The kernel counts a hundred ticks a second.

@@ -86,6 +86,10 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     package var readAtStart: Set<String>?
     /// Of the parameters that were asked for those that it knows, in small letters; `nil`: it did not say.
     package var settings: [String: Setting]?
+    /// The settings that were made with `ALTER SYSTEM`, `ALTER ROLE` or `ALTER DATABASE`; `nil` if there are none.
+    var overrides: [SettingOverride]?
+    /// The declared roles that cannot log in, according to a leader; `nil` if there are none.
+    var logins: [StoredLogin]?
     /// Why it does not start or stream, as its own log said since it began to.
     package var complaint: String?
     /// When, as its log writes it: `22:14:03 UTC`.
@@ -212,13 +216,27 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
 
 extension Observed {
     /// A log may quote a secret, also one that no manifest has.
-    /// - Parameter redactor: `nil` leaves out what members' Postgres quote of their logs.
+    /// - Parameter redactor: `nil` leaves out all quotations from logs.
     package func quotingLogs(by made: @autoclosure () -> Redactor?) -> Observed {
         // Few logs have a word to quote, and to make one takes long.
         lazy var redactor = made()
         var observed = self
         observed.activity = activity?.mapValues {
             $0.map { $0.quoting { redactor?.redact($0) } }
+        }
+        for case (let name, .known(var node)) in nodes
+        where node.containers.contains(where: { $0.lastError != nil }) {
+            for index in node.containers.indices {
+                var mask = LogMask()
+                node.containers[index].lastError = node.containers[index].lastError
+                    .flatMap {
+                        redactor?.redact($0).replacing(
+                            /\(sensitive\)@\S*@/, with: "\(Secret.placeholder)@")
+                    }.flatMap {
+                        mask.masked($0)?.cut(toBytes: 400).printable
+                    }
+            }
+            observed.nodes[name] = .known(node)
         }
         return observed
     }

@@ -180,7 +180,11 @@ struct DatabaseStage: Stage {
                 let changed = service.environment.filter {
                     fields.contains(.environment($0.key))
                 }
-                for secret in changed.secretNames where roles.contains(secret.rawValue) {
+                let altered = service.environment.secretNames.filter {
+                    situation.hasOtherPassword($0.rawValue)
+                }
+                for secret in Set(changed.secretNames).union(altered)
+                where roles.contains(secret.rawValue) {
                     found[secret.rawValue, default: []].insert(service.name)
                 }
             }

@@ -27,6 +27,13 @@ struct EscapedPasswords: Stage {
         }
     }
 
+    static func asStoredBySpilo(_ password: String) -> String {
+        let entities: [Character: String] = [
+            "&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "'": "&#x27;",
+        ]
+        return password.map { entities[$0] ?? String($0) }.joined()
+    }
+
     private func secrets(of users: [ChangePasswords.User]) -> [SecretName] {
         let spec = situation.topology.members.first.flatMap {
             situation.blueprint.spec($0.address)

@@ -11,13 +11,18 @@ struct PasswordStage: Stage {
             return refuseWithoutLeader(changes, given)
         }
         // By what runs, and by the record of a change that was cut off.
-        let users = ChangePasswords.User.allCases.filter { user in
+        let rotated = ChangePasswords.User.allCases.filter { user in
             given[user] == false || changes.keys.contains { $0.user == user }
         }
+        let altered = ChangePasswords.User.allCases.filter {
+            situation.unknownNodes.isEmpty && situation.hasOtherPassword($0.name(in: postgres))
+        }
+        let users = ChangePasswords.User.allCases.filter((rotated + altered).contains)
         guard !users.isEmpty else { return }
         // The database has them: what is left takes nothing from anybody.
-        let isFinishing = users.allSatisfy { given[$0] == true }
-        if !isFinishing {
+        let isFinishing = altered.isEmpty && users.allSatisfy { given[$0] == true }
+        EscapedPasswords(draft).refuse(altered)
+        if !isFinishing, !rotated.isEmpty {
             guard situation.accepted.contains(.passwords) else { return refuse(changes) }
             EscapedPasswords(draft).refuse(users)
             let members = Set(changes.values.joined()).sorted()
@@ -39,7 +44,7 @@ struct PasswordStage: Stage {
                 },
             in: .preparation, after: draft.prepared + draft.etcd + reloads.map(\.id),
             done: .commandSucceeded, limit: .seconds(300),
-            disruption: !isFinishing && cutsOffServices(users) ? .writePause : .none,
+            disruption: !isFinishing && cutsOffServices(rotated) ? .writePause : .none,
             hazards: isFinishing ? [] : [.passwords])
     }
 

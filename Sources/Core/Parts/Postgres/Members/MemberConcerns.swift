@@ -108,7 +108,8 @@ extension Concerns {
 
     /// A cluster of one member is declared so, as is one whose other members are never to lead.
     func successor() {
-        guard let leader = health.leader, !health.isPaused else { return }
+        // While the leader is down, no replica streams, which says nothing about its fitness.
+        guard let leader = health.leader, health[leader].serves, !health.isPaused else { return }
         let successors = situation.successors
         let others = situation.topology.members.filter {
             $0.name != leader && !Rules.mayNotLead(situation.topology.tags(of: $0.name))

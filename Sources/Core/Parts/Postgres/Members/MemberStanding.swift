@@ -49,7 +49,10 @@ struct MemberStanding {
             let cause = Cause.broken("its container \(container.state.phrase)")
             // Without a leader the stopped come up as they are, side by side; what ended by itself
             // or never ran would do so again.
-            return changes.isEmpty || (situation.health.leader == nil && container.wasStopped)
+            let canStart =
+                container.wasStopped
+                && !situation.hasNewAddress(place.address, at: ContainerPort.patroni)
+            return changes.isEmpty || (situation.health.leader == nil && canStart)
                 ? .start([cause]) : .recreation(fields + [cause])
         case .restarting:
             return .recreation(

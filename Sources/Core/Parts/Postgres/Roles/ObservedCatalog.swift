@@ -82,15 +82,21 @@ extension ObservedCatalog {
             """
         return Question(on: node, within: .seconds(60), read: read) {
             """
-            exec docker exec -i -e PGAPPNAME=matriarch \
+            \(ExtraQuestions.inside)
+            inside 55 -e PGAPPNAME=matriarch \
             -e PGOPTIONS='\(Command.ownNames) --statement_timeout=20s --jit=off' \
-            \(try ShellWord.quote(container)) psql -X -q -w -A -t -v ON_ERROR_STOP=1 \
-            -v inside=\(ShellWord.quoted(inside)) -U postgres -d postgres << 'END'
-            \(sql)END
+            \(try ShellWord.quote(container)) sh -c \(ShellWord.quoted(withInput)) \(ShellWord.quoted(sql)) \
+            psql -X -q -w -A -t -v ON_ERROR_STOP=1 -v inside=\(ShellWord.quoted(inside)) -U postgres -d postgres
 
             """
         }
     }
+
+    /// Runs a program with `$0` as its input. Debian's wrapper for psql would take longer than the queries.
+    private static let withInput = """
+        ! read -r version 2>/dev/null <"$PGDATA/PG_VERSION" || PATH=\(Spilo.paths.programs)/$version/bin:$PATH
+        printf %s "$0" | "$@"
+        """
 
     static func read(_ output: [UInt8]) throws(AnswerProblem) -> ObservedCatalog {
         let lines = output.split(separator: UInt8(ascii: "\n")).map { Data($0) }

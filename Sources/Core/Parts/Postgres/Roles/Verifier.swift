@@ -12,12 +12,12 @@ enum Verifier {
         return of(password, salt: salt)
     }
 
-    static func of(_ password: Secret, salt: [UInt8]) -> Secret {
-        let key = Digest.pbkdf2(password.reveal().utf8, salt: salt, rounds: 4096)
+    static func of(_ password: Secret, salt: [UInt8], rounds: Int = 4096) -> Secret {
+        let key = Digest.pbkdf2(password.reveal().utf8, salt: salt, rounds: numericCast(rounds))
         let stored = Digest.sha256(Digest.hmacSHA256(key: key, message: "Client Key".utf8))
         let server = Digest.hmacSHA256(key: key, message: "Server Key".utf8)
         let texts = [salt, stored, server].map { Data($0).base64EncodedString() }
-        return Secret("SCRAM-SHA-256$4096:\(texts[0])$\(texts[1]):\(texts[2])")
+        return Secret("SCRAM-SHA-256$\(rounds):\(texts[0])$\(texts[1]):\(texts[2])")
     }
 
     static func canBeMade(of password: Secret) -> Bool {

@@ -7,6 +7,8 @@ struct MemberStage: Stage {
         MajorVersion.tell(draft)
         draft.findLockedOut()
         draft.tellOfUnusedParameters()
+        draft.reportOverrides()
+        draft.reportChangedPasswords()
         draft.tellOfUndeclaredSettings()
         draft.tellOfUndeclaredSlots()
     }

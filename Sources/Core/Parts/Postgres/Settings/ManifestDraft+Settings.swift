@@ -90,7 +90,9 @@ extension ManifestDraft {
             {
                 base = try? JSONText.value(of: text.reveal().utf8)
             }
-            var fields = settings(of: place).additions(to: base)?.object ?? [:]
+            var fields =
+                EffectiveVariables.removed(from: settings(of: place)).additions(to: base)?.object
+                ?? [:]
             fields["tags"] = nil
             // It says how a cluster is made, and where a member is.
             fields["bootstrap"] = nil

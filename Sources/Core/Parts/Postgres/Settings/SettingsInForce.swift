@@ -38,6 +38,15 @@ extension PostgresActivity {
 }
 
 extension Postgres {
+    /// The declared value of a parameter, whose name is in lower case. The local configuration takes precedence.
+    func parameter(_ name: String) -> JSONValue? {
+        [spiloConfiguration, configuration].compactMap {
+            $0["postgresql"]?["parameters"]?.object?.first {
+                $0.key.lowercased() == name && $0.value != .null
+            }
+        }.first?.value
+    }
+
     /// Parameters that it declares, in small letters, as far as they can be ones.
     var parameterNames: [String] {
         let names = [configuration, spiloConfiguration].flatMap {
@@ -64,6 +73,12 @@ extension Draft {
         }) {
             let key = name.lowercased()
             if leader.answer?.pendingRestart == true, readAtStart?.contains(key) != false {
+                continue
+            }
+            // `reportOverrides` names the cause.
+            if leader.activity?.overrides?.contains(where: { $0.isSystem && $0.name == key })
+                == true
+            {
                 continue
             }
             let words: String
@@ -152,7 +167,7 @@ extension PostgresActivity.Setting {
         return best.map { "\(Int64(total / $0.value))\($0.key)" } ?? value
     }
 
-    private static func flag(_ text: String) -> Bool? {
+    static func flag(_ text: String) -> Bool? {
         switch text.lowercased() {
         case "on", "true", "yes", "1": true
         case "off", "false", "no", "0": false

@@ -70,6 +70,7 @@ extension ObservedContainer {
         }
         for (name, value) in own { environment[name] = ObservedText(value) }
         setByEntrypoint = own.keys.sorted()
+        takeEffectiveVariables()
         findOwnPorts()
     }
 }

@@ -79,7 +79,7 @@ package struct UpgradeSurvey: Equatable, Sendable, Codable {
     var extensions: [String] { Set(databases.flatMap(\.extensions)).sorted() }
 
     /// For how many seconds clients wait. `pg_upgrade --link` dumps and restores the schema, so objects count and
-    /// bytes do not. The factors are from the lab (docs/upgrades.md).
+    /// bytes do not. The factors were measured on the lab.
     var estimatedPause: Double {
         databases.reduce(10) {
             $0 + 0.5 + 0.003 * Double($1.relations) + 0.00013 * Double($1.largeObjects)

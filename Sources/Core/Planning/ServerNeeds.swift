@@ -1,0 +1,221 @@
+/// Compares what each container needs with what its server has.
+struct ServerNeeds: Stage {
+    let draft: Draft
+
+    struct Shortage: Hashable {
+        /// Follows "needs", as in "8 CPUs, but node-1 has 4".
+        var text: String
+        var remedy: String
+        var code = ProblemCode.serverLacksResource
+        /// Otherwise the container runs, and may fail under load.
+        var preventsStart: Bool { code == .serverLacksResource }
+    }
+
+    /// Blocks a plan that would leave a container unable to start. Any other shortage becomes a note.
+    func review() {
+        let started = Set(
+            draft.steps.compactMap { $0.action.traits(in: situation.topology).target })
+        let changesParameters = draft.steps.contains(where: \.changesParameters)
+        for (shortage, affected) in shortages {
+            let changed = affected.first {
+                started.contains($0)
+                    || changesParameters
+                        && situation.topology.member(MemberName($0.service.rawValue)) != nil
+            }
+            let address = changed ?? affected[0]
+            if shortage.preventsStart, changed != nil {
+                draft.block(
+                    code: .serverLacksResource, address, seen: "it needs \(shortage.text)",
+                    expected: "a server on which the container can start",
+                    remedy: "To proceed, \(shortage.remedy).")
+            } else {
+                draft.advise(
+                    code: shortage.code,
+                    "\(address) needs \(shortage.text): \(shortage.remedy)")
+            }
+        }
+    }
+
+    /// Each shortage once, with the containers that it affects.
+    var shortages: [(shortage: Shortage, affected: [ContainerAddress])] {
+        var all: [Shortage: [ContainerAddress]] = [:]
+        for (address, spec) in situation.blueprint.containers {
+            guard let server = situation.node(address.node) else { continue }
+            for shortage in shortages(of: spec, on: server) {
+                all[shortage, default: []].append(address)
+            }
+        }
+        return all.sorted { $0.key.text < $1.key.text }.map { ($0, $1.sorted()) }
+    }
+
+    private func shortages(of spec: ContainerSpec, on server: ObservedNode) -> [Shortage] {
+        var current: [String] { (server.capacity?.addresses ?? []).filter { !$0.isLoopback } }
+        var found = missingAddresses(of: spec, on: server).map {
+            Shortage(
+                text: "the address \($0), but \(spec.node) has only \(current.abridged)",
+                remedy:
+                    "give \(spec.node) that address, or put one of its own addresses into the manifest and apply"
+            )
+        }
+        if let wanted = spec.resources.cpus, let cpus = server.capacity?.cpus, wanted > Double(cpus)
+        {
+            found.append(
+                Shortage(
+                    text:
+                        "\("\(wanted)".replacing(/\.0$/, with: "")) CPUs, but \(spec.node) has \(cpus)",
+                    remedy: "lower resources.cpus, because Docker refuses a higher limit"))
+        }
+        guard let memory = server.memory else { return found }
+        // The kernel keeps a part of the nominal size for itself.
+        if let limit = spec.resources.memory, limit.bytes > memory.bytes / 10 * 11 {
+            found.append(
+                Shortage(
+                    text:
+                        "up to \(limit.rounded) of memory, but \(spec.node) has \(memory.rounded)",
+                    remedy: "lower resources.memory", code: .memorySettingTooLarge))
+        }
+        if case .postgres = spec.role { found += memoryShortages(of: spec, on: server, memory) }
+        return found
+    }
+
+    private func missingAddresses(of spec: ContainerSpec, on server: ObservedNode) -> [String] {
+        guard let own = server.capacity?.addresses else { return [] }
+        return spec.ports.filter { !$0.isOnEveryAddress }.compactMap(\.hostAddress).filter {
+            address in
+            guard !own.contains(address), !address.isLoopback,
+                !own.contains(where: { AddressRange($0) == AddressRange(address) })
+            else { return false }
+            // A route can make an address local, too. A member that answers there proves it.
+            return !server.containers.contains { container in
+                container.ports.contains { $0.hostAddress == address }
+                    && container.state == .running
+                    && situation.observed.members[MemberName(container.service.rawValue)]?.reason
+                        == nil
+                    && situation.observed.etcd[EtcdName(container.service.rawValue)]?.reason == nil
+                    && situation.observed.components[container.service]?[spec.node]?.reason == nil
+            }
+        }
+    }
+
+    private func memoryShortages(
+        of spec: ContainerSpec, on server: ObservedNode, _ memory: ByteCount
+    ) -> [Shortage] {
+        let members = situation.topology.members.filter { $0.node == spec.node }
+        let buffers = ByteCount(members.reduce(0) { $0 + sharedBuffers(of: $1, memory) })
+        let purpose =
+            "for shared_buffers"
+            + (members.count > 1 ? " of the server's \(members.count) members" : "")
+        var found: [Shortage] = []
+        if buffers.bytes >= memory.bytes / 4 * 3 {
+            found.append(
+                Shortage(
+                    text:
+                        "\(buffers.rounded) of memory \(purpose), but \(spec.node) has \(memory.rounded)",
+                    remedy: parameter("shared_buffers") == nil
+                        ? "set postgres.resources.memory to at most \(ByteCount(memory.bytes / Int64(members.count)).rounded)"
+                        : "lower shared_buffers to about a quarter of the server's memory",
+                    code: buffers.bytes / Int64(members.count) >= memory.bytes
+                        ? .serverLacksResource
+                        : parameter("shared_buffers") == nil
+                            ? .memoryOvercommitted : .memorySettingTooLarge))
+        }
+        if parameter("huge_pages").flatMap(PostgresActivity.Setting.flag) == true,
+            let reserved = server.capacity?.hugePages, reserved <= buffers
+        {
+            found.append(
+                Shortage(
+                    text:
+                        "more than \(buffers.rounded) of huge pages \(purpose), but \(spec.node) has reserved \(reserved.rounded)",
+                    remedy: "raise vm.nr_hugepages on \(spec.node), or set huge_pages to try"))
+        }
+        return found + sessionShortages(of: spec, min(spec.resources.memory ?? memory, memory))
+    }
+
+    /// - Parameter memory: what the member may use.
+    private func sessionShortages(of spec: ContainerSpec, _ memory: ByteCount) -> [Shortage] {
+        func value(_ name: String) -> Double? { bytes(name, parameter(name)).map { Double($0) } }
+        // An idle connection takes about 1 MiB, and an entry of the lock table about 400 bytes.
+        let factors = [
+            ("work_mem", 1), ("maintenance_work_mem", 1), ("max_connections", 1_048_576),
+            ("max_locks_per_transaction", 400 * (value("max_connections") ?? 100)),
+        ]
+        return factors.compactMap { name, factor in
+            let size = ByteCount(Int64(min((value(name) ?? 0) * factor, 1e18)))
+            guard size.bytes > memory.bytes / 2 else { return nil }
+            return Shortage(
+                text:
+                    "about \(size.rounded) of memory for \(name), but has \(memory.rounded) on \(spec.node)",
+                remedy: "lower \(name)",
+                code: name == "max_locks_per_transaction" && size > memory
+                    ? .serverLacksResource : .memorySettingTooLarge)
+        }
+    }
+
+    /// Spilo's default is a quarter of the memory that the container may use.
+    private func sharedBuffers(of member: PlacedMember, _ memory: ByteCount) -> Int64 {
+        let name = "shared_buffers"
+        return bytes(
+            name, parameter(name) ?? situation.topology.kept[member.name.service]?.parameters[name])
+            ?? min(situation.blueprint.spec(member.address)?.resources.memory ?? memory, memory)
+            .bytes / 4
+    }
+
+    private func parameter(_ name: String) -> String? {
+        situation.desired.postgres.parameter(name)?.plainText
+    }
+
+    private func bytes(_ name: String, _ value: String?) -> Int64? {
+        value.flatMap { Parameter.known[name]?.unit?.amount($0) }.flatMap {
+            $0 >= 0 ? Int64(min($0, 1e14)) : nil
+        }
+    }
+}
+
+extension Concerns {
+    /// Names the shortage that keeps a container down.
+    func unmetNeeds() {
+        func isDown(_ address: ContainerAddress) -> Bool {
+            guard case .present(let container, let changes) = situation.standing(address),
+                changes.isEmpty
+            else { return false }
+            let name = address.service.rawValue
+            return container.state.isDown || observed.etcd[EtcdName(name)]?.reason != nil
+                || situation.live[MemberName(name)] != nil && !health[MemberName(name)].serves
+        }
+        for (shortage, affected) in ServerNeeds(draft).shortages where shortage.preventsStart {
+            guard let address = affected.first(where: isDown) else { continue }
+            tell(
+                code: .serverLacksResource, .part, .critical, of: .server(address.node),
+                "\(address) needs \(shortage.text)", remedy: shortage.remedy, comesBeforePlan: true)
+        }
+    }
+}
+
+extension Draft {
+    /// A file that is too large to be read back would make its server unobservable.
+    func refuseLargeFiles() {
+        for (node, files) in situation.blueprint.files.sorted(by: { $0.key < $1.key }) {
+            for file in files where file.content.reveal().utf8.count > NodeProbe.maximumFileBytes {
+                block(
+                    code: .fileTooLarge, node, seen: "\(file.path) would be larger than 1 MiB",
+                    expected: "a file that Matriarch can read back",
+                    remedy: "Move large values out of the manifest, into mounted files.")
+            }
+        }
+    }
+}
+
+extension Situation {
+    /// Where a container's port is published now, and where the manifest publishes it.
+    func bindings(of address: ContainerAddress, at port: UInt16) -> [PortMapping] {
+        [observed.container(address)?.ports, blueprint.spec(address)?.ports].compactMap {
+            $0?.first { $0.container == port }
+        }
+    }
+
+    /// Whether the port moves from one address of the server to another.
+    func hasNewAddress(_ address: ContainerAddress, at port: UInt16) -> Bool {
+        Set(bindings(of: address, at: port).filter { !$0.isOnEveryAddress }.map(\.hostAddress))
+            .count > 1
+    }
+}
