@@ -118,7 +118,7 @@ extension Concerns {
     private func promotion(insteadOf leader: MemberName) -> String {
         let member = health[leader]
         guard !member.serves,
-            member.answer?.state.isDown == true || member.answer?.state == .startFailed
+            member.answer?.state.isDown == true || member.failsToStart
                 || member.activity?.complaint != nil
         else { return "" }
         func end(_ name: MemberName) -> Int64 {

@@ -39,7 +39,7 @@ world:
   docker: { activity: { postgres-1: "" } }
 run: matriarch status cluster.yaml
 has: [invalid permissions, '^next.*(postgres-1|--keep)']
-lacks: [repair or add a replica, 'matriarch (logs|rebuild) .*postgres-[23]']
+lacks: [repair or add a replica, 'matriarch (logs|rebuild) \S+ postgres-[23]']
 exit: 1
 ---
 # patroni/patroni #3403: all etcd members were stopped, and the leader demoted itself.

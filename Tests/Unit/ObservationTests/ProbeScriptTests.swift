@@ -289,7 +289,7 @@ import Testing
             path: place.url.appending(path: "tools").path(percentEncoded: false))
         var node = try NodeProbe.parse(result, for: place.request)
         #expect((node.memory ?? ByteCount(0)) > .mebibytes(100))
-        node.memory = nil
+        (node.memory, node.capacity) = (nil, nil)
         #expect(node == ObservedNode())
     }
 

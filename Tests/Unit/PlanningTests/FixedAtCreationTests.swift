@@ -257,8 +257,9 @@ import Testing
 
         // Those that an older version made do not, and are told of.
         func greed(_ world: World) throws -> [String] {
-            try world.plan().notes.map { "\($0)" }.filter { $0.contains("use a quarter") }
+            try world.plan().notes.filter { $0.code == .memoryOvercommitted }.map(\.line)
         }
+        made.change("node-1") { $0.memory = .mebibytes(24_000) }
         #expect(try greed(made).isEmpty)
         for member in ["postgres-1", "postgres-2", "postgres-3"] {
             made.change(container: ServiceName(member), on: "node-1") { $0.labels = [:] }

@@ -16,6 +16,7 @@ struct ReviewCoverageTests {
         "GiveCertificates.members": "the step's holds",
         "GiveCertificates.proxies": "the step's holds",
         "CheckImage.comparesCollation": "the hazard collation of the steps that wait for it",
+        "FoundEtcd.peerURL": "the new ports in the step that recreates the member",
         "CheckImage.isLeader": "the plan's leader",
         "GiveDatabase.isNew": "it changes only the wording",
         "LoadFirewall.patience": "only tests set it", "Checkpoint.limit": "the step's limit",

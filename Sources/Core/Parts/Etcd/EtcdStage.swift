@@ -186,7 +186,7 @@ struct EtcdStage: Stage {
             expected: "\(url), its address after this change",
             remedy: Rules.etcdMembers(situation.observed) == nil
                 ? remedyWithoutQuorum
-                : "Update the peer URL in etcd while etcd still has a quorum. Run on"
+                : "Update the peer URL in etcd while the old address is still reachable. Run on"
                     + " \(running.node): cd \(project.directory) && docker compose -p \(project.name) exec"
                     + " \(running.composeService) etcdctl member update \(id) --peer-urls=\(url)."
                     + " Repeat this for each member, then try again.")

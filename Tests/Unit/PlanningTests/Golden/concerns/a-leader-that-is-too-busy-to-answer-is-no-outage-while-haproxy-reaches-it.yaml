@@ -16,6 +16,7 @@ verify: |
   unknown: WAL archiving keeps up: PostgreSQL on the leader could not be queried
   holds: the leader is stable: fewer than 6 changes in 3 hours
   unknown: no data is corrupted: PostgreSQL on the leader could not be queried
+  unknown: declared roles can log in: PostgreSQL on the leader could not be queried
   unknown: connections are available: PostgreSQL on the leader could not be queried
   unknown: enough transaction IDs are left: PostgreSQL on the leader could not be queried
   unknown: no long-running transaction is open: PostgreSQL on the leader could not be queried

@@ -181,8 +181,8 @@ seen:
     postgres: { archiving: { seconds: 7200, file: "000000010000000000000007" }, growth: 25MiB }
 concerns: |
   exit 1
-  critical disk postgres-1: postgres-1 is retaining WAL that cannot be archived; the disk will be full in about 2 h. To do: fix WAL archiving, or free up disk space on the server that runs postgres-1
   critical archive the WAL archive: postgres-1 has not archived any WAL for 2 h, and the file 000000010000000000000007 is still pending. To do: check the log: matriarch logs postgres-1 --errors
+  critical disk postgres-1: postgres-1 is retaining WAL that cannot be archived; the disk will be full in about 2 h. To do: fix WAL archiving, or free up disk space on the server that runs postgres-1
 ---
 # An archive that fails.
 from: bases/the-leader-says-how-it-is

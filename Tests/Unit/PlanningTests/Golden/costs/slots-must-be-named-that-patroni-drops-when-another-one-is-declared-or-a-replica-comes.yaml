@@ -12,6 +12,7 @@ plan: |
   [2] -> #4 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #5 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   note: [data-size-unknown] the size of postgres-1's data is unknown: check that there is enough disk space for a new replica
+  note: [replica-shares-server] postgres-4 shares node-1 with postgres-1, so it does not protect against the loss of that server
   note: [slots-lost] postgres-1: manually created replication slots will be lost: cdc, dwh. To keep them, first declare all of them in postgres.slots, and apply that change on its own
 ---
 # Each start of the leader's Postgres does the same, and keeps its tables.

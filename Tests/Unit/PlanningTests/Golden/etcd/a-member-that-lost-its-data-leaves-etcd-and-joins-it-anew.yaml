@@ -43,4 +43,4 @@ seen:
 plan: |
   [] -> #1 write:node-2, compose.yaml (differs) → as declared
   [1] -> #2 remove-etcd:etcd-2, etcd lists etcd-2, but its data is gone
-  blocked: [etcd-data-directory-stale] etcd-2: its data in /srv/etcd on node-2 is gone, so its container keeps failing; expected a clean data directory, so that the member can rejoin etcd. To do: Remove its container and empty /srv/etcd on node-2, then try again.
+  blocked: [etcd-data-directory-stale] etcd-2: its data in /srv/etcd on node-2 is gone, so its container keeps failing; expected a clean data directory, so that the member can rejoin etcd. To do: Remove its container, give the member a new name in etcd.members, and apply. The new member keeps its data in a volume.

@@ -33,4 +33,4 @@ verify: |
 seen: { node-3: { freeSpace: 0 } }
 only: [next]
 status: |
-  next        free up disk space on node-1
+  next        free up disk space on node-1, or enlarge the disk. Do not delete anything in pg_wal

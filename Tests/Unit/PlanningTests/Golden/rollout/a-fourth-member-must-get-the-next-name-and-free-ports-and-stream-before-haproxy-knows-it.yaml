@@ -5,3 +5,4 @@ plan: |
   [2] -> #3 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #4 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #5 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
+  note: [replica-shares-server] postgres-4 shares node-1 with postgres-1, so it does not protect against the loss of that server

@@ -14,6 +14,7 @@ plan: |
   [7] -> #8 restart-postgres:postgres-3, replicaRestart, configuration.postgresql.parameters.max_connections 100 → 200
   [8] -> #9 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
   [9] -> #10 switchover:postgres-2, writePause, postgres-1 is the leader and needs a restart; configuration.postgresql.parameters.max_connections 100 → 200
+  note: [replica-shares-server] postgres-4 shares node-1 with postgres-1, so it does not protect against the loss of that server
 ---
 manifest: { postgres: { configuration: { postgresql: { parameters: { max_connections: 50 } } } } }
 plan: |
@@ -28,3 +29,4 @@ plan: |
   [8] -> #9 restart-postgres:postgres-3, replicaRestart, configuration.postgresql.parameters.max_connections 100 → 50
   [9] -> #10 restart-postgres:postgres-4, replicaRestart, configuration.postgresql.parameters.max_connections 100 → 50
   impact: lower limits: fewer connections are accepted (max_connections: 50)
+  note: [replica-shares-server] postgres-4 shares node-1 with postgres-1, so it does not protect against the loss of that server

@@ -15,6 +15,7 @@ verify: |
   holds: the leader is stable: fewer than 6 changes in 3 hours
   holds: all data is in volumes: no data is stored inside a container
   unknown: no data is corrupted: PostgreSQL on the leader could not be queried
+  unknown: declared roles can log in: PostgreSQL on the leader could not be queried
   holds: no process was killed: no recent crashes
   unknown: connections are available: PostgreSQL on the leader could not be queried
   unknown: enough transaction IDs are left: PostgreSQL on the leader could not be queried

@@ -21,6 +21,7 @@ verify: |
   holds: the leader is stable: fewer than 6 changes in 3 hours
   holds: all data is in volumes: no data is stored inside a container
   holds: no data is corrupted: no corruption was reported
+  holds: declared roles can log in: no password was changed or has expired
   holds: no process was killed: no recent crashes
   holds: connections are available: less than 90% are in use
   holds: enough transaction IDs are left: far from wraparound
