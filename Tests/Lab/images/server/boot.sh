@@ -3,9 +3,20 @@
 set -u
 # A container is given these read-only; an engine inside needs to write there.
 mount -o remount,rw /sys 2>/dev/null
-for group in /sys/fs/cgroup/*; do
+for group in /sys/fs/cgroup /sys/fs/cgroup/*; do
     mountpoint -q "$group" && mount -o remount,bind,rw "$group"
 done
+# With cgroup v2, a group can delegate its controllers only while it has no processes of its own.
+if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
+    mkdir -p /sys/fs/cgroup/system
+    for controller in $(cat /sys/fs/cgroup/cgroup.controllers); do
+        # A `docker exec` can add a process at any time, so they are moved before each attempt.
+        for _ in 1 2 3 4 5; do
+            while read -r pid; do echo "$pid" > /sys/fs/cgroup/system/cgroup.procs; done < /sys/fs/cgroup/cgroup.procs
+            echo "+$controller" > /sys/fs/cgroup/cgroup.subtree_control && break
+        done
+    done
+fi
 rm -rf /run/docker.pid /run/docker /run/containerd /run/sshd.pid
 mkdir -p /run/sshd /etc/docker /opt
 ssh-keygen -A >/dev/null
