@@ -350,6 +350,7 @@ supabase:
     node: db-1                # short for nodes: [db-1]
     environment:
       GOTRUE_SITE_URL: https://shop.example         # the URL that users are redirected back to
+      GOTRUE_RATE_LIMIT_HEADER: X-Client-Address    # without a header, Auth does not limit login attempts
       GOTRUE_SMTP_HOST: mail                        # without a mail server, users who sign up cannot log in
       GOTRUE_SMTP_PORT: 25
       GOTRUE_SMTP_ADMIN_EMAIL: shop@shop.example
