@@ -12,7 +12,7 @@ package enum Goal: Hashable, Sendable {
     /// as Patroni said, where it ran.
     case rebuilt(MemberName, since: String?)
     /// The etcd member has rejoined with a new copy of the data. `container` is the ID of its container before that.
-    case etcdRebuilt(EtcdName, container: String?)
+    case etcdRebuilt(EtcdName, on: NodeName, container: String?)
     /// Patroni leaves its members alone (maintenance mode), or sees to them.
     case paused(Bool)
     /// Nothing of the cluster runs on this server, and the others serve on.

@@ -51,7 +51,9 @@ extension Goal {
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .proceed, restore: .ask),
                 starts: .nothing)
-        case .paused, .etcdRebuilt: GoalPolicy(whileUnfinished: .proceed, starts: .nothing)
+        case .etcdRebuilt(_, let node, _):
+            GoalPolicy(whileUnfinished: .proceed, starts: .server(node))
+        case .paused: GoalPolicy(whileUnfinished: .proceed, starts: .nothing)
         case .inMaintenance:
             GoalPolicy(
                 whileUnfinished: .init(

@@ -24,10 +24,11 @@ extension ProblemCode {
         "container-not-created", "A declared container does not exist",
         cause: """
             The manifest declares the member or service, but it has no container. Commands such as `start`, \
-            `restart`, `switchover` and `rebuild` act only on existing containers.
+            `restart`, `switchover` and `rebuild` act only on existing containers. To rebuild an etcd member, \
+            its container must also match the manifest.
             """,
         remedy: """
-            Run `matriarch apply`, which creates the container.
+            Run `matriarch apply`, which creates or updates the container.
             """)
 
     static let undeclaredMemberRunning = Self(

@@ -9,7 +9,7 @@ extension Goal {
         case .restarted(let restarts):
             return "restarted: " + restarts.map(\.told).joined(separator: ", ")
         case .rebuilt(let member, _): return "\(member) has a new copy of the leader's data"
-        case .etcdRebuilt(let member, _):
+        case .etcdRebuilt(let member, _, _):
             return "\(member) has rejoined etcd with a new copy of its data"
         case .paused(true):
             return "Patroni is paused, so automatic failover is disabled; to resume it:"

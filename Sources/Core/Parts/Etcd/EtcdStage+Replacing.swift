@@ -6,7 +6,7 @@ extension EtcdStage {
             draft.isEverythingSeen([name], before: "a member is removed from etcd")
         else { return }
         IdentityStage(draft).refuseOtherCluster()
-        guard case .present(let container, _) = situation.standing(member.address),
+        guard case .present(let container, let changes) = situation.standing(member.address),
             container.managedBy == situation.desired.name, !hasNewPeerAddress(member)
         else {
             return draft.block(
@@ -18,6 +18,17 @@ extension EtcdStage {
             )
         }
         guard container.id == id else { return }
+        // The member rejoins under the manifest's peer URL, but starts from the server's compose file.
+        let url = EtcdAddress(of: member, in: situation.desired).peerURL
+        let listed = Rules.etcdMembers(situation.observed)?.first { $0.name == name.rawValue }
+        guard changes.isEmpty, listed?.peerURLs.contains(url) != false else {
+            return draft.block(
+                code: .containerNotCreated, name,
+                seen: "the manifest has changes for it that have not been applied",
+                expected:
+                    "a member that matches the manifest, because a rebuild applies no changes",
+                remedy: "Run matriarch apply, or rebuild with the manifest that was last applied.")
+        }
         if case .wait(let reason, _) = Rules.etcdHealthy(besides: [name], situation.observed) {
             return draft.block(
                 code: .etcdRebuildNeedsQuorum, name,
@@ -55,7 +66,8 @@ extension EtcdStage {
         func end(_ member: EtcdMember) -> Int64 {
             observed.container(member.address)?.finishedAt ?? 0
         }
-        let intact = moving.filter {
+        // After an interrupted move, the newest data is on a member that already has its new address.
+        let intact = members.filter {
             hasData($0) && observed.container($0.address)?.keepsFailing == false
         }
         // A member that stopped early has outdated data.
@@ -72,7 +84,7 @@ extension EtcdStage {
             return true
         }
         guard draft.keepsData(first.address),
-            EtcdUpgrade(draft).isAllowed(first, from: container.image)
+            EtcdUpgrade(draft).keepsMinorVersion(first, from: container.image)
         else { return true }
         let url = EtcdAddress(of: first, in: situation.desired).peerURL
         let founded = draft.add(
@@ -94,7 +106,9 @@ extension EtcdStage {
             draft.add(
                 "recreate:\(first.name)@\(first.node)",
                 .container(.recreate, first.address, .etcd(first.name)),
-                because: changes.map(\.cause), after: [founded],
+                because: changes.map(\.cause) + [
+                    .broken("its container \(container.state.phrase)")
+                ], after: [founded],
                 guards: [.containerDown(first.address)],
                 done: .etcdMemberHealthy(first.name, isLearner: false))
         ]
@@ -134,7 +148,8 @@ extension Look {
     /// The goal of `matriarch rebuild NAME`.
     package func rebuild(of name: String) -> Goal {
         if let member = topology.desired.etcd.members.first(where: { $0.name.rawValue == name }) {
-            return .etcdRebuilt(member.name, container: observed.container(member.address)?.id)
+            return .etcdRebuilt(
+                member.name, on: member.node, container: observed.container(member.address)?.id)
         }
         return .rebuilt(
             MemberName(name), since: observed.members[MemberName(name)]?.value?.startedAt)

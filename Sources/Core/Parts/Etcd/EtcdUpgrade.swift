@@ -64,6 +64,19 @@ struct EtcdUpgrade: Stage {
         return false
     }
 
+    /// For a plan that cannot run an upgrade's checks and take its snapshot, because etcd is down.
+    func keepsMinorVersion(_ member: EtcdMember, from image: ImageReference) -> Bool {
+        guard let old = Version(image), let new = Version(situation.desired.etcd.image),
+            old.minor != new.minor
+        else { return true }
+        draft.block(
+            code: .etcdVersionChangeUnsupported, member.name,
+            seen: "it has etcd \(old), and is down",
+            expected: "a running etcd before the change to \(new)",
+            remedy: "Set etcd.image to \(image) and apply. Then change the version.")
+        return false
+    }
+
     private func version(of member: EtcdMember) -> Version? {
         situation.observed.container(member.address).flatMap { Version($0.image) }
     }

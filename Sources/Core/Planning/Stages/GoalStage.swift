@@ -11,7 +11,7 @@ struct GoalStage: Stage {
             StopStartStage(draft).start(on: node, first: first)
             if node == nil { draft.removeRestoreRecords() }
             return
-        case .etcdRebuilt(let name, let container):
+        case .etcdRebuilt(let name, _, let container):
             return EtcdStage(draft).rebuild(name, replacing: container)
         case .etcdFounded: return RecoverStage(draft).found()
         case .recovered(let kept, let chosen, let aside):
