@@ -1,0 +1,20 @@
+# One at a time, a member that may not lead waited for a leader whose container had not been recreated yet.
+# With the guard container_down, a step takes nothing down, so it can run beside others.
+manifest: { postgres: { environment: { TZ: UTC } } }
+seen: { postgres-1: exited, postgres-2: exited, postgres-3: exited }
+---
+seen:
+  postgres-1: { container: { exitCode: 1 } }
+  postgres-2: { container: { exitCode: 1 } }
+  postgres-3: { container: { exitCode: 1 } }
+only: ["recreate:postgres-2"]
+plan: |
+  [] -> #1 recreate:postgres-2, replicaRestart, environment.TZ (not set) → UTC; its container has exited
+details: |
+  recreate:postgres-2
+    does container recreate node=node-2 role=postgres service=postgres-2
+    if container_is container_id=id-postgres-2 node=node-2 service=postgres-2
+    if container_down node=node-2 service=postgres-2
+    if can_be_spared member=postgres-2: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
+    if nothing_under_way node=node-2 service=postgres-2
+    until member_healthy member=postgres-2
