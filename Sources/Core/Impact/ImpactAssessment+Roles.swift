@@ -123,8 +123,12 @@ extension ImpactAssessment {
                 situation.observed.holds($0, inFiles: false)
             }) != true
         }
-        // Somebody may have changed a password because the declared one has leaked.
-        let altered = text.rolesWithPassword.filter(situation.hasOtherPassword)
+        // Somebody may have changed a password because the declared one has leaked. That does not apply to a new
+        // secret, which an interrupted rotation may already have set.
+        let altered = text.rolesWithPassword.filter {
+            situation.hasOtherPassword($0)
+                && (situation.blueprint.secrets == nil || !rotated.contains($0))
+        }
         var impacts = Set(rotated + altered).sorted().map {
             newPassword(of: $0, requires: altered.contains($0) ? .passwords : nil)
         }

@@ -64,10 +64,11 @@ import Testing
         ])
         try world.observeConverged()
         #expect(try world.plan().steps.isEmpty)
+        let applied = world.secrets
         world.secrets = Secrets([
             "patroni": Secret("s3cret-patroni"),
             "superuser": Secret("s3cret-super"), "replication": Secret("s3cret-standby"),
-            "authenticator": Secret("new"),
+            "authenticator": Secret("s3cret-rotated"),
         ])
         let plan = try world.plan()
         let database = try #require(plan.steps.first { $0.id == "database:crm" })
@@ -80,6 +81,17 @@ import Testing
             ])
         let service = try #require(plan.steps.first { $0.id == "recreate:rest@node-1" })
         #expect(service.after.contains("database:crm"))
+        // An interrupted rotation has set the new password, and resumes without further consent.
+        var interrupted = world
+        var activity = PostgresActivity(isKnown: true)
+        activity.logins = [
+            StoredLogin(
+                .object(["rolname": .string("authenticator"), "fault": .string("otherPassword")]))
+        ]
+        interrupted.observed.activity = ["postgres-1": .known(activity)]
+        #expect(try interrupted.plan().steps.flatMap(\.hazards) == [])
+        interrupted.secrets = applied
+        #expect(try interrupted.plan().steps.flatMap(\.hazards) == [.passwords])
         // Nobody can give its role the new password now.
         var blind = world
         blind.observed.nodes["node-3"] = .unreachable("timed out")
