@@ -85,16 +85,23 @@ struct ServerNeeds: Stage {
             guard !own.contains(address), !address.isLoopback,
                 !own.contains(where: { AddressRange($0) == AddressRange(address) })
             else { return false }
-            // A route can make an address local, too. A member that answers there proves it.
-            return !server.containers.contains { container in
-                container.ports.contains { $0.hostAddress == address }
-                    && container.state == .running
-                    && situation.observed.members[MemberName(container.service.rawValue)]?.reason
-                        == nil
-                    && situation.observed.etcd[EtcdName(container.service.rawValue)]?.reason == nil
-                    && situation.observed.components[container.service]?[spec.node]?.reason == nil
+            // A route can make an address local, too. A container that answers there proves it.
+            let bound = server.containers.filter { $0.ports.contains { $0.hostAddress == address } }
+            let isProbed = bound.contains { responds($0.service, on: spec.node) != nil }
+            return !bound.contains {
+                $0.state == .running && responds($0.service, on: spec.node) ?? !isProbed
             }
         }
+    }
+
+    /// `nil` for a container that is not probed.
+    private func responds(_ service: ServiceName, on node: NodeName) -> Bool? {
+        let observed = situation.observed
+        if let reading = observed.members[MemberName(service.rawValue)] {
+            return reading.reason == nil
+        }
+        if let reading = observed.etcd[EtcdName(service.rawValue)] { return reading.reason == nil }
+        return observed.components[service]?[node].map { $0.reason == nil }
     }
 
     private func memoryShortages(

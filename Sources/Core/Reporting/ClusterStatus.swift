@@ -161,8 +161,11 @@ package struct ClusterStatus: Sendable {
         let told = Set(look.plan.concerns.filter { $0.kind == .part }.map(\.object))
         let ill = places.filter { told.contains(.container($0)) }
         let all = places.count { look.observed.container($0) != nil }
+        let unknown = places.count { look.observed.nodes[$0.node]?.value == nil }
+        guard unknown < places.count else { return "unknown" }
         return ill.isEmpty
-            ? "\(all) running" : "unhealthy: " + ill.map(\.description).joined(separator: ", ")
+            ? "\(all) running" + (unknown == 0 ? "" : ", \(unknown) unknown")
+            : "unhealthy: " + ill.map(\.description).joined(separator: ", ")
     }
 }
 

@@ -32,3 +32,12 @@ cluster.yaml: { postgres: { configuration: { postgresql: { parameters: { max_con
 world: { applied: before.yaml }
 run: matriarch plan cluster.yaml
 has: '64(\.0)? ?Gi?B|memory'
+---
+right: A service that is never probed does not prove that a lost address still exists.
+before.yaml: { services: &web { web: { image: "registry.example/web:1.4", node: c, ports: ["10.0.0.3:8080:80"] } } }
+cluster.yaml: { services: *web }
+world:
+  applied: before.yaml
+  servers: { c: { private: 10.1.0.3, containers: { etcd-3: &down { state: exited }, postgres-3: *down, haproxy: *down } } }
+run: matriarch plan cluster.yaml
+has: 'needs the address 10\.0\.0\.3'

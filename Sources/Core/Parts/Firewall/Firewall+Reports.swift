@@ -31,7 +31,11 @@ extension Firewall {
     }
 
     package func fact(_ look: Look) -> String? {
-        "active on \(inForce(look)) of \(plural(look.topology.desired.nodes.count, "server"))"
+        let nodes = look.topology.desired.nodes
+        let unknown = nodes.count { look.observed.firewall(on: $0.name)?.value == nil }
+        guard unknown < nodes.count else { return "unknown" }
+        return "active on \(inForce(look)) of \(plural(nodes.count, "server"))"
+            + (unknown == 0 ? "" : ", unknown on \(unknown)")
     }
 
     package func promises(_ look: Look) -> [Promise] {

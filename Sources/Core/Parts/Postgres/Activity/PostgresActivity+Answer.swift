@@ -9,7 +9,7 @@ extension PostgresActivity {
             isKnown = true
             read(try Answer("PostgreSQL", Array(first)).json)
         }
-        read(lines.dropFirst())
+        try read(lines.dropFirst())
     }
 
     /// What Postgres says. Each part has all of its fields, or is `null`.
@@ -76,7 +76,7 @@ extension PostgresActivity {
     }
 
     /// The other lines begin with a word for what they are about, and those of its log with a time.
-    private mutating func read(_ lines: ArraySlice<ArraySlice<UInt8>>) {
+    private mutating func read(_ lines: ArraySlice<ArraySlice<UInt8>>) throws(AnswerProblem) {
         func after(_ mark: String) -> [ArraySlice<UInt8>] {
             lines.filter { $0.starts(with: mark.utf8) }.map { $0.dropFirst(mark.utf8.count) }
         }
@@ -89,13 +89,16 @@ extension PostgresActivity {
         unloggedTables = Array(after("unlogged ").compactMap(Self.unloggedTable).prefix(100))
         certificate = Self.certificate(after("certificate "))
         settings = lines.lazy.compactMap(Self.settings).first
-        func row(_ key: String) -> [JSONValue]? {
-            lines.first { $0.starts(with: "{\"\(key)\"".utf8) }.flatMap {
-                try? JSONText.value(of: $0)[key]?.array
+        func row(_ key: String) throws(AnswerProblem) -> [JSONValue]? {
+            guard let line = lines.first(where: { $0.starts(with: "{\"\(key)\"".utf8) }) else {
+                return nil
             }
+            // A role's name can be in any encoding.
+            let text = String(decoding: line, as: UTF8.self)
+            return try Answer("PostgreSQL", Array(text.utf8)).json[key]?.array
         }
-        overrides = row("overrides")?.prefix(200).map(SettingOverride.init)
-        logins = row("logins")?.prefix(1000).map(StoredLogin.init)
+        overrides = try row("overrides")?.prefix(200).map(SettingOverride.init)
+        logins = try row("logins")?.prefix(1000).map(StoredLogin.init)
         damage = after("damaged ").first.map(Self.words)
         if archiving?.reason == nil { archiving?.reason = after("archive ").first.map(Self.words) }
         refusal = lines.lazy.compactMap(Self.refusal).first
