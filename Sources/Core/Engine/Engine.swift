@@ -106,6 +106,11 @@ package struct Engine: Sendable {
             }
             let isNoted = await noteWithoutEffect(report, current, lock, seeing: last.observed)
             if isNoted { last = try await look() }
+            // On busy servers, one probe that timed out must not fail an apply whose steps succeeded.
+            for _ in 0..<2 where !last.plan.isEmpty || (try? checkAllIsWell(last)) == nil {
+                await time.sleep(for: .seconds(1))
+                last = try await look()
+            }
             await recordReferences(on: outdatedReferences(in: last, orMissing: true), under: lock)
             user.tell(.completed(last.omittingNotes(of: [shown, current])))
             guard last.plan.isEmpty else { throw .remains(session.goal) }
