@@ -116,6 +116,15 @@ extension Concerns {
         }
         guard !others.isEmpty, others.allSatisfy({ successors.whyItCannotTakeOver($0.name) != nil })
         else { return }
+        // A member that this plan removes can take over until then.
+        let leaving = situation.live.keys.filter {
+            $0 != leader && situation.topology.member($0) == nil
+        }
+        if others.contains(where: { successors.lacksOnlySynchrony($0.name) }),
+            leaving.contains(where: { successors.whyItCannotTakeOver($0) == nil })
+        {
+            return
+        }
         if others.contains(where: { situation.unknownNodes.contains($0.node) }) {
             return tell(
                 code: .noFailoverCandidate, .successor, .warning, of: .member(leader.service),
