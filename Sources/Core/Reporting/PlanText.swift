@@ -64,7 +64,8 @@ package enum PlanText {
                 verb: change.verb.safeForTerminal, reasons: change.reasons
             )
         }
-        let objectWidth = rows.map(\.object.count).max() ?? 0
+        // A list of files would push all other rows to the right.
+        let objectWidth = rows.map(\.object.count).filter { $0 <= 32 }.max() ?? 0
         let nodeWidth = rows.map(\.node.count).max() ?? 0
         // A verb wider than this has its reasons beneath it, and does not push the others' away.
         let verbWidth = min(rows.map(\.verb.count).max() ?? 0, 24)
@@ -76,7 +77,7 @@ package enum PlanText {
                 + "  \(row.node.padded(to: nodeWidth))  "
             let indent = 4 + objectWidth + 2 + nodeWidth + 2 + verbWidth + 2
             var reasons = row.reasons[...]
-            if row.verb.count > verbWidth || reasons.isEmpty {
+            if row.verb.count > verbWidth || row.object.count > objectWidth || reasons.isEmpty {
                 lines.append(head + row.verb)
             } else {
                 lines.append(head + row.verb.padded(to: verbWidth) + "  " + reasons.removeFirst())
