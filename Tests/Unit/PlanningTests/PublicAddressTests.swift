@@ -34,6 +34,14 @@ struct PublicAddressTests {
         #expect(try world.plan().blockers.map(\.code) == [.publicAddressWithoutSystemd])
     }
 
+    @Test("a public address on a bridge that looks like Docker's blocks the plan")
+    func bridge() throws {
+        let exposed = try cluster(firstReports: Self.loaded + ["bridge:203.0.113.10/24"])
+        #expect(try exposed.plan().blockers.map(\.code) == [.publicAddressOnBridge])
+        #expect(
+            try cluster(firstReports: Self.loaded + ["bridge:172.18.0.1/16"]).plan().blockers == [])
+    }
+
     @Test("a container starts on a server that has lost its rules only after they are loaded")
     func lostRules() throws {
         var world = try cluster(firstReports: ["unit", "drop-in"])
