@@ -35,7 +35,9 @@ extension Draft {
                 code: .imageDigestUnknown,
                 "the registry returned no digest for"
                     + " \(silent.sorted().map(\.text).joined(separator: ", ")), so apply will"
-                    + " pull whatever the tag points to at that time. Check the image name")
+                    + " pull whatever the tag points to at that time. Check the image name."
+                    + " For a private registry, the server needs a docker login and the buildx plugin"
+            )
         }
         return pins
     }

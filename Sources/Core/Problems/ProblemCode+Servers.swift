@@ -183,8 +183,8 @@ extension ProblemCode {
             the time.
             """,
         remedy: """
-            Check the image name, and that the server can reach the registry and log in to it. You can also pin \
-            the digest in the manifest.
+            Check the image name, and that the server can reach the registry. For a private registry, the server \
+            needs a docker login and docker's `buildx` plugin. You can also pin the digest in the manifest.
             """)
 
     static let imageTagIgnored = Self(
