@@ -191,6 +191,8 @@ extension LabTests {
                     #expect(try Lab.ssh("node-1", ask) == answer)
                 }
             }
+            // The way back takes two applies too, and the previous CA is drift until the second one.
+            #expect(try apply([:], "--accept", "authority").status == 0)
             try Matriarch.apply(manifest, "--accept", "authority")
         }
 
