@@ -66,14 +66,19 @@ extension EtcdStage {
         func end(_ member: EtcdMember) -> Int64 {
             observed.container(member.address)?.finishedAt ?? 0
         }
-        // After an interrupted move, the newest data is on a member that already has its new address.
         let intact = members.filter {
             hasData($0) && observed.container($0.address)?.keepsFailing == false
+        }
+        // A member that keeps its address may have run alone, without a quorum, so its end says nothing about its
+        // data. One that was created after the others had stopped is from an interrupted move, and is the newest.
+        let lastEnd = intact.filter(moving.contains).map(end).max() ?? 0
+        let candidates = intact.filter {
+            moving.contains($0) || (observed.container($0.address)?.createdAt ?? 0) >= lastEnd
         }
         // A member that stopped early has outdated data.
         guard isMajorityMoving,
             situation.present.allSatisfy({ !situation.desired.isEtcd($1) || $1.state.isStopped }),
-            let first = intact.max(by: { end($0) < end($1) }),
+            let first = candidates.max(by: { end($0) < end($1) }),
             case .present(let container, let changes) = situation.standing(first.address)
         else {
             draft.block(
