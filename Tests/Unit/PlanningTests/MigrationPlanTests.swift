@@ -75,6 +75,17 @@ struct MigrationPlanTests {
             ])
     }
 
+    /// The note ended after twenty names.
+    @Test("every object that is not migrated is named")
+    mutating func omissions() throws {
+        (survey.state, survey.replication) = (nil, nil)
+        survey.source?.hasMigration = false
+        let names = (1...25).map { "trigger_\($0)" }
+        survey.source?.eventTriggers = names
+        let note = "not migrated: the event triggers \(names.joined(separator: ", "))"
+        #expect(try plan(.following).notes.contains(.advice(.migrationLimits, note)))
+    }
+
     @Test("a cutover holds the pooler's clients, and needs a proof from this leader's timeline")
     mutating func cutover() throws {
         let plan = try plan(.cutOver)

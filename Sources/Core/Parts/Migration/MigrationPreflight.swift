@@ -170,8 +170,9 @@ struct MigrationPreflight {
             ("the settings", survey.start?.omittedSettings),
             ("on excluded tables, the", survey.start?.attachments),
         ]
+        // These lists are complete, because the operator has to act on each name, and no later check repeats them.
         for case (let what, let names?) in omissions where !names.isEmpty {
-            advise("not migrated: \(what) \(names.shortList)")
+            advise("not migrated: \(what) \(names.joined(separator: ", "))")
         }
         let mappings = [
             ("not compared", block?.acceptDifferences),
@@ -200,7 +201,7 @@ struct MigrationPreflight {
             ("a rollback does not refresh the views of other owners", survey.start?.unownedViews),
         ]
         for case (let what, let names?) in mappings where !names.isEmpty {
-            advise("\(what): \(names.shortList)")
+            advise("\(what): \(names.joined(separator: ", "))")
         }
         if !source.materializedViews.isEmpty {
             advise(
