@@ -67,6 +67,33 @@ struct SpiloUsersTests {
         }
     }
 
+    /// A password that was reset to the secret's own text passed the check, although the members send it escaped.
+    @Test("only the escaped form of a password lets the members log in")
+    func unescapedPassword() throws {
+        var world = World.three()
+        world.secrets = Secrets([
+            "superuser": Secret("s3cret&super"), "patroni": Secret("s3cret-patroni"),
+            "replication": Secret("s3cret-standby"),
+        ])
+        try world.observeConverged()
+        func fault(digest: String) -> StoredLogin.Fault? {
+            let row: [String: JSONValue] = [
+                "rolname": .string("postgres"), "fingerprint": .string("4096:c2FsdA==:\(digest)"),
+            ]
+            var activity = PostgresActivity(isKnown: true)
+            activity.logins = [StoredLogin(.object(row))]
+            var observed = world.observed
+            observed.activity = ["postgres-1": .known(activity)]
+            observed.checkLogins(of: world.desired)
+            return observed.activity?["postgres-1"]?.value?.logins?.first?.fault
+        }
+        // The SHA-256 of the SCRAM verifiers for `s3cret&amp;super` and `s3cret&super`.
+        let escaped = "cf3c003467a9daaba49219624f3f60e1bc9b828439cced38d1c4571e402c8bd4"
+        let unescaped = "c060b8c5509172882e10aec24d73aa3727593b8637b5d93a3b1296e7068e7dd2"
+        #expect(fault(digest: escaped) == nil)
+        #expect(fault(digest: unescaped) == .otherPassword)
+    }
+
     /// It could not log in, and apply waited ten minutes for it.
     @Test("a first service of Supabase must wait until its role can be made")
     func withoutRoles() throws {

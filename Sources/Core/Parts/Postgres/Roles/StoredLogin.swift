@@ -88,11 +88,15 @@ extension Observed {
         if let user = ChangePasswords.User.allCases.first(where: {
             $0.name(in: desired.postgres) == role
         }) {
-            let passwords =
-                servers.flatMap(\.containers).filter(\.isMadeLikeMember)
-                .compactMap { $0.variable(user.variable)?.reveal() }
-                + servers.compactMap { GivenPasswords.note.content(on: $0)?.passwords[user.key] }
-            return Set(passwords + passwords.map(EscapedPasswords.asStoredBySpilo))
+            // Spilo escapes a password from its variable, but not one from `SPILO_CONFIGURATION`.
+            let passwords = servers.flatMap(\.containers).filter(\.isMadeLikeMember).compactMap {
+                $0.overriddenVariables[user.variable]
+                    ?? ($0.variable(user.variable)?.reveal()).map(EscapedPasswords.asStoredBySpilo)
+            }
+            let given = servers.compactMap {
+                GivenPasswords.note.content(on: $0)?.passwords[user.key]
+            }
+            return Set(passwords + given.map(EscapedPasswords.asStoredBySpilo))
         }
         var passwords: Set<String> = []
         for service in desired.services {
