@@ -79,6 +79,15 @@ class WrapperTests(unittest.TestCase):
         self.assertEqual(values(done, "--volume")[1:], [f"{self.work.parent}:{self.work.parent}"])
         self.assertEqual(values(done, "--workdir"), [str(self.work)])
 
+    def test_a_linked_work_tree_gets_its_repository(self):
+        """Without the repository, `init` wrote secrets into a tracked file."""
+        main = self.root / "main"
+        git = ["git", "-c", "user.name=a", "-c", "user.email=a@example.com", "-C", main]
+        main.mkdir()
+        for words in (["init"], ["commit", "--allow-empty", "-m", "a"], ["worktree", "add", self.work]):
+            subprocess.run([*git, *words], check=True, capture_output=True)
+        self.assertEqual(values(self.call(), "--volume")[1:3], [f"{self.work}:{self.work}", f"{main}/.git:{main}/.git:ro"])
+
     def test_a_stopped_engine_is_explained(self):
         done = self.call(ENGINE="")
         self.assertEqual((done.returncode, done.stderr), (
