@@ -49,4 +49,5 @@ runs:
         INPUT_MANIFEST: ${{ inputs.manifest }}
         INPUT_ARGUMENTS: ${{ inputs.arguments }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
+        HEAD_COMMIT: ${{ github.event.pull_request.head.sha }}
       run: exec "$GITHUB_ACTION_PATH/packaging/action/comment"

@@ -22,7 +22,7 @@ run: >-
 check: >-
   re.findall("== plan ended with (.)", out) == ["0", "0", "1"]
   and re.findall('copied","<!-- the plan of staging.yaml -->","<.*?(16MB|32MB|could not plan)', out)
-  == ["16MB", "32MB", "could not plan"] and out.count("<!-- the plan of") == 9
+  == ["16MB", "32MB", "could not plan"] and out.count("<!-- the plan of") == 9 and out.count("For commit 0123abc") == 3
 ---
 right: A merge starts only the apply, which finds every secret in its environment.
 main.yaml: &main
