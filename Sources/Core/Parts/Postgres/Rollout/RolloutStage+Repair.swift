@@ -149,12 +149,12 @@ extension RolloutStage {
         // Its Patroni is silent, and there is no other that would know whether it leads.
         let mayLead = situation.live.count == 1 && standing.member.isSilent
         // With this guard the steps run in parallel. Otherwise the first member could wait for a leader in vain.
-        let isStopped = standing.container?.state.isStopped == true
+        let isDown = standing.container?.state.isDown == true
         draft.add(
             "\(verb):\(name)", .member(verb, member), because: causes, in: .starts,
             while: .nobodyLeads,
             guards: verb == .restart
-                ? [.stillBroken(name)] : isStopped ? [.containerDown(member.address)] : [],
+                ? [.stillBroken(name)] : isDown ? [.containerDown(member.address)] : [],
             done: .memberHealthy(name, maxLag: maxLag),
             disruption: mayLead ? .outage : .none)
         return true

@@ -6,6 +6,7 @@ details: |
   recreate:postgres-1
     does container recreate node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
+    if container_down node=node-1 service=postgres-1
     if can_be_spared member=postgres-1: wait("postgres-2 still lists postgres-1 as the leader, but postgres-1 does not report itself as the leader")
     if nothing_under_way node=node-1 service=postgres-1
     until member_healthy member=postgres-1

@@ -18,3 +18,15 @@ details: |
     if can_be_spared member=postgres-2: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2
     until member_healthy member=postgres-2
+---
+# Docker's restart policy keeps a failing container in the state `restarting`.
+seen: { postgres-1: restarting, postgres-2: restarting, postgres-3: restarting }
+only: ["recreate:postgres-2"]
+details: |
+  recreate:postgres-2
+    does container recreate node=node-2 role=postgres service=postgres-2
+    if container_is container_id=id-postgres-2 node=node-2 service=postgres-2
+    if container_down node=node-2 service=postgres-2
+    if can_be_spared member=postgres-2: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
+    if nothing_under_way node=node-2 service=postgres-2
+    until member_healthy member=postgres-2
