@@ -23,14 +23,15 @@ struct AdviceStage: Stage {
     }
 
     private func addSharedServers() {
-        guard !situation.desired.isSingleNode, !situation.isFirstStart else { return }
+        guard !situation.desired.isSingleNode else { return }
+        func isNew(_ member: PlacedMember) -> Bool {
+            draft.new.contains(member.name) && !situation.hasData(member)
+        }
         let members = situation.topology.members
-        for member in members where draft.new.contains(member.name) && !situation.hasData(member) {
-            guard
-                let other = members.first(where: {
-                    $0.node == member.node && $0.name != member.name
-                })
-            else { continue }
+        for member in members where isNew(member) {
+            let onServer = members.filter { $0.node == member.node }
+            let other = onServer.first { !isNew($0) } ?? onServer[0]
+            guard other.name != member.name else { continue }
             draft.advise(
                 code: .replicaSharesServer,
                 "\(member.name) shares \(member.node) with \(other.name), so it does not protect against the loss of that server"

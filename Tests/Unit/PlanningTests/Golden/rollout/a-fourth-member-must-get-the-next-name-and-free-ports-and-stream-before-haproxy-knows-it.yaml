@@ -6,3 +6,10 @@ plan: |
   [2] -> #4 reload:haproxy@node-2, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   [2] -> #5 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-4
   note: [replica-shares-server] postgres-4 shares node-1 with postgres-1, so it does not protect against the loss of that server
+---
+# A new cluster got no note.
+applied: nothing
+manifest: { postgres: { replicas: 3 } }
+only: [replica-shares-server]
+plan: |
+  note: [replica-shares-server] postgres-4 shares node-1 with postgres-1, so it does not protect against the loss of that server
