@@ -89,12 +89,12 @@ package enum Planner {
         PublicAddressStage(draft).refuseUnprotectedStarts()
         draft.respond(toUnfinishedWork: policy.whileUnfinished)
         // What they cost, and which of them are postponed for that.
-        draft.tellOfWork()
         if policy.checks.contains(.consequences) { ImpactAssessment(draft).annotateSteps() }
         if !options.mayPauseWrites {
             draft.leaveForLater { [.writePause, .outage].contains($0.disruption) }
         }
         if let isLeftOut = options.leavesOut { draft.leaveForLater(isLeftOut) }
+        draft.tellOfWork()
         if policy.checks.contains(.consequences) { AdviceStage(draft).addForRemainingSteps() }
         // What else is on the servers.
         if policy.appliesManifest {

@@ -46,14 +46,14 @@ extension ProblemCode {
 
     static let poolerExceedsMaxConnections = Self(
         "pooler-exceeds-max-connections",
-        "The next leader allows too few connections for PgBouncer",
+        "The leader allows too few connections for PgBouncer",
         cause: """
-            The plan switches over to a member that has a pending restart for `max_connections`. Until it restarts, \
-            that member uses the old value, which is too low for the connections that PgBouncer may open. Clients \
-            may be refused after the switchover.
+            The plan switches over to a member that has a pending restart for `max_connections`, or postpones that \
+            restart of the leader. Until it restarts, the member uses the old value, which is too low for the \
+            connections that PgBouncer may open. Clients may be refused.
             """,
         remedy: """
-            Restart that member before you apply the plan:
+            Apply without postponing any step, or restart the next leader before the switchover:
 
                 matriarch restart cluster.yaml MEMBER
             """)

@@ -74,6 +74,9 @@ extension Draft {
         }
         LeaderLosses(self).tell()
         comparePoolerWithNextLeaders()
+        if let leader = situation.health.leader, !members.contains(leader) {
+            comparePooler(withRemaining: leader)
+        }
         tellOfSessions(on: members)
         if situation.observed.key != nil, situation.observed.activity == nil, !members.isEmpty {
             advise(
