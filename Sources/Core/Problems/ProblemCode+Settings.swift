@@ -4,7 +4,8 @@ extension ProblemCode {
         codes: [
             .parameterDecreaseMixed, .configurationNeedsLeader, .slotsNeedWalLevel,
             .slotsKeyConflict, .hbaBlocksReplication, .hbaBlocksHaproxy, .supabaseNoMailServer,
-            .supabaseNoPublicUrl, .supabasePlainGateway, .supabaseStudioPassword, .supabaseUploads,
+            .supabaseNoPublicUrl, .supabasePlainGateway, .supabaseUrlNotServed,
+            .supabaseStudioPassword, .supabaseUploads,
             .settingOverridden, .settingMadeInSQL, .memorySettingTooLarge,
         ])
 
@@ -110,6 +111,17 @@ extension ProblemCode {
         remedy: """
             Put a reverse proxy with a publicly trusted certificate in front of the gateway, and set \
             `supabase.publicURL` to its `https://` URL (docs/supabase.md).
+            """)
+
+    static let supabaseUrlNotServed = Self(
+        "supabase-url-not-served", "Supabase's public URL names a server without the gateway",
+        cause: """
+            `supabase.publicURL` has the address of one server, which does not run both HAProxy and the gateway. \
+            Auth and Storage put that URL into emails, tokens and links to uploads.
+            """,
+        remedy: """
+            Set `supabase.publicURL` to a load balancer or DNS name for all servers, and give your applications \
+            that URL (docs/supabase.md).
             """)
 
     static let supabaseStudioPassword = Self(

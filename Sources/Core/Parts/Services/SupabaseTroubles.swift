@@ -39,6 +39,14 @@ extension AdviceStage {
                 "Supabase's public URL uses http, so passwords and tokens cross the network unencrypted:"
                     + " put an HTTPS proxy in front of the gateway, and set publicURL: https://…")
         }
+        if let server = desired.nodes.first(where: { node in
+            urls.contains { desired.isUnserved($0, on: node) }
+        }) {
+            draft.advise(
+                code: .supabaseUrlNotServed,
+                "Supabase's public URL names \(server.name), where HAProxy does not serve the gateway, so"
+                    + " links in emails and to uploads will fail: change publicURL under supabase")
+        }
         if let studio = desired.service(.studio), studio.defaults.contains("POSTGRES_PASSWORD"),
             let user = studio.environment["POSTGRES_USER_READ_WRITE"], user != "supabase_admin"
         {
@@ -47,6 +55,18 @@ extension AdviceStage {
                 "Supabase Studio uses the password of supabase_admin to log in as a different role:"
                     + " remove POSTGRES_USER_READ_WRITE, or also set POSTGRES_PASSWORD")
         }
+    }
+}
+
+extension Desired {
+    /// Whether the URL names HAProxy's gateway port on a server that has no HAProxy or no gateway.
+    fileprivate func isUnserved(_ url: Template.Segment, on node: Node) -> Bool {
+        guard case .literal(let text) = url, let endpoint = Endpoint(written: text), let haproxy,
+            endpoint.port == haproxy.gatewayPort,
+            [node.address, node.advertisedAddress].contains(endpoint.host)
+        else { return false }
+        return !haproxy.nodes.contains(node.name)
+            || service(.gateway)?.nodes.contains(node.name) != true
     }
 }
 
