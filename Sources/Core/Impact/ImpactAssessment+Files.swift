@@ -89,6 +89,8 @@ extension ImpactAssessment {
         switch change.key {
         case "edited":
             return [Impact(.unknown, "manual edits to haproxy.cfg on \(node) are overwritten")]
+        case "forwardedAPIs":
+            return [Impact(.unknown, "HAProxy routes Supabase's APIs to other servers than before")]
         case "requiresTLS":
             let address = ContainerAddress(HAProxy.service, on: node)
             let isPublic = desired.isReachedByStrangers(address, .component, through: [])

@@ -94,8 +94,8 @@ private struct NewDraft {
         }
         if !digests.isEmpty {
             notes.append(
-                "images are pinned by digest. To update an image, change its tag, and replace or"
-                    + " remove the digest")
+                "the images of PostgreSQL, etcd and the proxies are pinned by digest. To update one,"
+                    + " change its tag, and replace or remove the digest")
         }
         if nodes.count > 3 {
             let idle = spreadOverZones.dropFirst(3).map { nodes[$0].address }.joined(
