@@ -80,7 +80,7 @@ class WrapperTests(unittest.TestCase):
         self.assertEqual(values(done, "--workdir"), [str(self.work)])
 
     def test_a_linked_work_tree_gets_its_repository(self):
-        """Without the repository, `init` wrote secrets into a tracked file."""
+        """Without the repository, `init` could write secrets into a tracked file."""
         main = self.root / "main"
         git = ["git", "-c", "user.name=a", "-c", "user.email=a@example.com", "-C", main]
         main.mkdir()
