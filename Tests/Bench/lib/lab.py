@@ -95,12 +95,12 @@ def matriarch(*arguments, limit=900, allowed=(0,)):
     return process.returncode, said
 
 
-def converge(manifest):
+def converge(manifest, *options: str):
     """The servers as the manifest has them, and a plan that is empty."""
     if not os.access(PROGRAM, os.X_OK):
         raise BenchError(f"{PROGRAM} is not there: make build")
     if has_plan(manifest):
-        matriarch("apply", "--yes", manifest)
+        matriarch("apply", "--yes", manifest, *options)
         settled()
         if has_plan(manifest):
             _, said = matriarch("plan", manifest)
