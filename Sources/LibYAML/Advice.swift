@@ -30,6 +30,12 @@ extension YAMLProblem {
         if near.contains(where: { $0.contains("{{") || $0.contains("{%") }) {
             return "render the template first; a value that begins with { needs quotes"
         }
+        if let fence = lines.firstIndex(where: { $0.hasPrefix("```") }) {
+            return "remove the Markdown code fence in line \(fence + 1)"
+        }
+        if let line = lines.indices.suffix(2).last(where: { lines[$0].hasNoBreakSeparator }) {
+            return "replace the no-break space (U+00A0) in line \(line + 1) with an ordinary space"
+        }
         if found.contains("while scanning a quoted scalar") {
             return "the quote that starts here is not closed"
         }
@@ -77,6 +83,11 @@ extension String {
         let rest = text[text.index(after: colon)...]
         return text[..<colon].allSatisfy { $0.isLetter || $0.isNumber || "_-.".contains($0) }
             && rest.first.map { $0 != " " } == true
+    }
+
+    /// Whether a no-break space stands where YAML needs a space, as in text that was copied from a web page.
+    fileprivate var hasNoBreakSeparator: Bool {
+        drop { $0 == " " || $0 == "-" }.first == "\u{a0}" || contains(":\u{a0}")
     }
 
     fileprivate var hasOpenQuote: Bool {

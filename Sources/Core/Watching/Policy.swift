@@ -113,13 +113,18 @@ extension Policy {
         let stream = YAMLStream.parse(bytes)
         var problems = stream.problems.map { Problem(file, $0.mark, $0.found, hint: $0.hint) }
         let documents = stream.documents.filter { !$0.isNull }
-        guard problems.isEmpty, documents.count == 1, let document = documents.first,
-            document.size <= 20_000
-        else {
-            let other = Problem(
-                file, .start, "this file is not a valid policy",
-                expected: "one document of at most 20000 values")
-            throw Problems(all: problems.isEmpty ? [other] : problems)
+        guard problems.isEmpty else { throw Problems(all: problems) }
+        func refusal(_ found: String, expected: String) -> Problems {
+            Problems(all: [Problem(file, .start, found, expected: expected)])
+        }
+        guard let document = documents.first else {
+            throw refusal("this file is empty", expected: "a policy, as in docs/controller.md")
+        }
+        guard documents.count == 1 else {
+            throw refusal("this file has \(documents.count) YAML documents", expected: "one policy")
+        }
+        guard document.size <= 20_000 else {
+            throw refusal("this policy has \(document.size) values", expected: "at most 20000")
         }
         var validator = Validator(file: file)
         validator.check(document, .object(Self.shape), path: "", place: document.mark)

@@ -16,6 +16,16 @@ struct AdviceTests {
             ("a: \"x\nb: 1\nc: \"d\"\n", "check that the quote that starts here is closed"),
             ("a: [1, 2\nb: 3\n", "check that all earlier brackets and quotes are closed"),
             ("a:\n\t- 1\n", "indent with spaces, not tabs"),
+            ("```yaml\na: 1\n```\n", "remove the Markdown code fence in line 1"),
+            ("a: 1\n```\n", "remove the Markdown code fence in line 2"),
+            (
+                "a: 1\nb:\u{a0}2\nc: 3\n",
+                "replace the no-break space (U+00A0) in line 2 with an ordinary space"
+            ),
+            (
+                "a:\u{a0}1\nb: 2\n",
+                "replace the no-break space (U+00A0) in line 1 with an ordinary space"
+            ),
         ])
     func advice(text: String, hint: String) {
         #expect(YAMLStream.parse(Array(text.utf8)).problems.map(\.hint) == [hint])

@@ -61,6 +61,19 @@ struct RulingTests {
         #expect(error?.all.first?.hint == "did you mean repair?")
     }
 
+    @Test(
+        "a file without exactly one policy is refused with the cause",
+        arguments: [
+            ("", "this file is empty"), ("# later\n", "this file is empty"),
+            ("a: 1\n---\nb: 2\n", "this file has 2 YAML documents"),
+        ])
+    func documents(text: String, cause: String) {
+        let error = #expect(throws: Policy.Problems.self) {
+            try Policy(Array(text.utf8), file: "policy.yaml")
+        }
+        #expect(error?.all.map(\.found) == [cause])
+    }
+
     private func update() throws -> Case { try .update() }
 
     private static let all =
