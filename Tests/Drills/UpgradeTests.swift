@@ -292,6 +292,7 @@ extension LabTests {
                 "\(failed.text)")
             let printed = try DefaultCluster.command("image build", "--extension", "hypopg")
             print("measured: \(printed.text)")
+            #expect(printed.text.contains(#/the image has PostgreSQL \d+\.\d+/#))
             let image = String(try #require(printed.output.firstMatch(of: #/image: (\S+)/#)).1)
             for node in Lab.servers {
                 #expect(

@@ -39,14 +39,19 @@ package struct BuildImage: Sendable {
             runner.user.report(
                 .messages(["building the image on \(node), which takes some minutes"]))
             let output = try await shell.perform(command(for: shell.look), on: node)
-            let words = String(decoding: output.prefix(4096), as: UTF8.self).split(
-                whereSeparator: \.isWhitespace
-            ).map(String.init)
+            let lines = String(decoding: output.prefix(4096), as: UTF8.self).split(separator: "\n")
+                .map { $0.split(whereSeparator: \.isWhitespace).map(String.init) }
+            let words = lines.first ?? []
+            let versions = lines.dropFirst().joined().filter(Self.isPackage)
             let image = ImageReference(
                 (base ?? runner.desired.postgres.image).builtPrefix + (words.first ?? ""))
             guard words.count > 1, image.builtID == words[0], TextRule.image.accepts(words[1]),
                 words.dropFirst(2).allSatisfy(Self.isPackage)
             else { throw ProcedureRefusal.failure("the build did not report an image ID") }
+            if !versions.isEmpty {
+                runner.user.report(
+                    .messages(["the image has PostgreSQL \(versions.joined(separator: ", "))"]))
+            }
             do {
                 try await check(image, on: node, shell, by: runner)
             } catch {

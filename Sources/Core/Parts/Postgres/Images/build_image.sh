@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Builds the Dockerfile on standard input, and prints the image's ID, base and extensions. See BuildImage.swift.
+# Builds the Dockerfile on standard input, and prints the image's ID, base and extensions. A second line has the
+# PostgreSQL versions that the Dockerfile's last command printed. See BuildImage.swift.
 #
 #   current     the declared image. If it was built here, its labels are the defaults for base and extensions
 #   base        the image to derive from, or empty
@@ -34,3 +35,4 @@ esac
 id=${id##*[:/]}
 docker tag "$draft" "$prefix${id:?}"
 printf '%s\n' "$id $base $extensions"
+grep -aoE 'postgres \(PostgreSQL\) [0-9][0-9a-z.]*' "$directory/log" | cut -d ' ' -f 3 | sort -un | xargs
