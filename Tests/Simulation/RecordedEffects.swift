@@ -46,7 +46,7 @@ struct RecordedEffects: EffectSource {
     private func operation(
         of action: Action, _ command: Command, _ node: NodeName
     ) -> Operation? {
-        if command.summary == LogicalConsumers.summary { return .nothing }
+        if command.onlyWatches { return .nothing }
         switch action {
         case .files(.prepare, _, _): return .nothing
         case .files(.keepAside, let files, _):

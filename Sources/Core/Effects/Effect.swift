@@ -6,11 +6,7 @@ package enum Effect: Hashable, Sendable {
 
     /// Whether it matters that this effect has happened, if the next one cannot begin.
     var changesSomething: Bool {
-        if case .command(let command, _) = self {
-            command.summary != LogicalConsumers.summary
-        } else {
-            true
-        }
+        if case .command(let command, _) = self { !command.onlyWatches } else { true }
     }
 
     static func command(

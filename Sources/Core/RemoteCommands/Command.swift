@@ -46,6 +46,8 @@ package struct Command: Hashable, Sendable {
     package var isTyped: Bool
     /// Undoes the earlier commands of the same step, if this one does not succeed.
     var rollback: [Effect] = []
+    /// Whether the command only starts a short-lived watcher, which leaves the cluster as it is.
+    var onlyWatches = false
     package init(_ summary: String, _ script: Script, isTyped: Bool = false) {
         self.summary = summary
         self.script = script

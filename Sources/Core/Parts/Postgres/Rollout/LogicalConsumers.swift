@@ -12,7 +12,6 @@ enum LogicalConsumers {
         "timeout 20 docker exec -d -u postgres \(try ShellWord.quote(container)) sh -c \(watcher) < /dev/null > /dev/null 2>&1 || :\n"
     }
 
-    static let summary = "watch for replication consumers"
     private static let watcher = ShellWord.quoted(
         ServerProgram(PackageResources.end_consumers_sh).text(with: [:]))
 }
@@ -27,6 +26,9 @@ extension Facts {
             return []
         }
         let script = try LogicalConsumers.watching(in: place.container.id)
-        return [.command(LogicalConsumers.summary, script, limit: .seconds(30), on: place.node)]
+        var command = Command(
+            "watch for replication consumers", preluded: script, limit: .seconds(30))
+        command.onlyWatches = true
+        return [.command(command, on: place.node)]
     }
 }
