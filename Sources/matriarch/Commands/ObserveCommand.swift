@@ -11,6 +11,10 @@ struct ObserveCommand: AsyncParsableCommand {
             contains the names of roles and databases, and of applications that have long-running \
             transactions. Protect it like other information about your servers.
 
+            The file covers ordinary edits of the manifest, but not a new server, a new data \
+            directory, another compose project or a major upgrade. A plan from it assumes that a \
+            new server is empty, and names everything else that it could not compare.
+
             If a server could not be checked, the state of the other servers is saved, and the \
             command exits with 1.
 
