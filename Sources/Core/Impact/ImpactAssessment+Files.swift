@@ -20,9 +20,10 @@ extension ImpactAssessment {
                 ]
             }
             // Once the file lists a service, later plans no longer regard that service as new.
-            return situation.addresses { $0 == .service || $0 == .component }
-                .filter { $0.node == node && situation.observed.container($0) == nil }
-                .compactMap(situation.blueprint.spec).flatMap(impacts(ofNew:))
+            return situation.blueprint.containers.filter { address, spec in
+                address.node == node && (spec.role == .service || spec.role == .component)
+                    && situation.observed.container(address) == nil
+            }.sorted { $0.key < $1.key }.flatMap { impacts(ofNew: $0.value) }
         }
         // Variables take effect in the step that recreates their container. A new file replaces no setting.
         guard !path.hasPrefix("env/"), !Self.harmlessPaths.contains(path),

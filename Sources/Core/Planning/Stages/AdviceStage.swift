@@ -24,8 +24,9 @@ struct AdviceStage: Stage {
 
     private func addSharedServers() {
         guard !situation.desired.isSingleNode else { return }
+        let created = draft.new
         func isNew(_ member: PlacedMember) -> Bool {
-            draft.new.contains(member.name) && !situation.hasData(member)
+            created.contains(member.name) && !situation.hasData(member)
         }
         let members = situation.topology.members
         for member in members where isNew(member) {
