@@ -29,6 +29,7 @@ extension Duration {
         case ..<120: plural(seconds, "second")
         case ..<7200: plural(seconds / 60, "minute")
         case ..<172_800: plural(seconds / 3600, "hour")
+        case _ where seconds.isMultiple(of: 365 * 86_400): plural(seconds / (365 * 86_400), "year")
         default: plural(seconds / 86_400, "day")
         }
     }

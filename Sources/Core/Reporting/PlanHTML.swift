@@ -38,7 +38,7 @@ package enum PlanHTML {
         let title = plan.isEmpty ? plan.nothingToDo : plan.headline
         var text =
             "<h1>\(plan.cluster.rawValue.inHTML)</h1>\n<p><strong>\(title.inHTML)</strong></p>\n"
-        text += plan.alarms.map { "<p class=\"alarm\">\($0.line.inHTML)</p>\n" }.joined()
+        text += plan.shownAlarms.map { "<p class=\"alarm\">\($0.line.inHTML)</p>\n" }.joined()
         text += table(
             "Impact", ["", ""], plan.impacts.map { [$0.kind.words, $0.text.inHTML] })
         if let pause = plan.pause { text += "<p>\(pause.inHTML)</p>\n" }

@@ -135,7 +135,7 @@ package enum PlanMarkdown {
     }
 
     private static func alarms(_ plan: PlanReport, _ budget: Int) -> String {
-        fitting(plan.alarms.map { "- **\($0.line.inMarkdown)**\n" }, budget, after: "\n")
+        fitting(plan.shownAlarms.map { "- **\($0.line.inMarkdown)**\n" }, budget, after: "\n")
     }
 
     private static func notes(_ plan: PlanReport, _ budget: Int) -> String {

@@ -151,6 +151,7 @@ package struct PlanReport: Sendable {
     }
     /// As they are shown: what keeps running though others made it takes one line.
     var shownNotes: [JSONValue] {
+        let notes = groupedNotes
         let adopted = notes.filter { $0.type == "adopted" }
         guard adopted.count > 1 else { return notes }
         let all = Note.advice(

@@ -107,7 +107,9 @@ package enum PlanText {
                 lines.append(text)
                 // Where objects are listed they say why; a plan that only prepares says it here.
                 guard plan.outline.changes.isEmpty else { continue }
-                lines += line.causes.map { String(repeating: " ", count: width + 6) + $0.line }
+                lines += line.causes.map(\.line).grouped(across: plan.nodes).map {
+                    String(repeating: " ", count: width + 6) + $0
+                }
             }
         }
         if let pause = plan.pause { lines.append("  " + style.paint(pause, .dim)) }
@@ -150,7 +152,7 @@ package enum PlanText {
     private static func alarms(_ plan: PlanReport, _ style: Style) -> [String] {
         section(
             "Needs attention",
-            plan.alarms.map { "  " + style.paint("! " + $0.line, $0.level.paint) })
+            plan.shownAlarms.map { "  " + style.paint("! " + $0.line, $0.level.paint) })
     }
 
     private static func notes(_ plan: PlanReport, _ style: Style) -> [String] {

@@ -5,7 +5,7 @@ before.yaml: &before { haproxy: null, secrets: { authority: { env: AUTHORITY_SEC
 cluster.yaml: { <<: *before, postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p9" } }
 world: { applied: before.yaml, certificates: true, servers: { a: { certificate: 20 }, b: { certificate: 20 }, c: { certificate: 20 } } }
 run: matriarch renew cluster.yaml --dry-run
-has: [certificates +on a +renew]
+has: [certificates +on b, c, a +renew]
 lacks: [4.0-p9, recreate]
 exit: 0
 ---
@@ -37,7 +37,7 @@ before.yaml: &before { haproxy: null, secrets: { authority: { env: AUTHORITY_SEC
 cluster.yaml: { <<: *before, tls: { ca: managed, lifetime: 5 years } }
 world: { applied: before.yaml, certificates: true }
 run: matriarch plan cluster.yaml --detailed-exitcode
-has: [valid for 1825 days, sooner than tls.lifetime requires]
+has: [valid for 5 years, sooner than tls.lifetime requires]
 lacks: recreate
 exit: 2
 ---

@@ -32,8 +32,12 @@ import Testing
         let (text, json) = (status.text(.plain), status.json())
         #expect(text.split(separator: "\n").first?.contains(first.text) == true)
         let planText = PlanText.render(plan, style: .plain)
+        // A plan lists a concern of several servers once, beginning with the first server.
+        let isListed = [planText, planText.replacing(/(, node-\d+)+/, with: "")].contains {
+            $0.contains(first.text)
+        }
         // A plan has a step for a pending scale-down, and no warning.
-        if first.code != .scaleDownPending, !planText.contains(first.text) {
+        if first.code != .scaleDownPending, !isListed {
             // A plan quotes the evidence only once, so a step or a note may have it instead.
             let name = "\(first.object)"
             let evidence =

@@ -33,17 +33,41 @@ struct RecordedDemoTests {
             outcome.output.contains("3 to change, 0 to remove · 1 switchover"), "\(outcome.text)")
     }
 
+    private static let newAddresses = "s/172.30.0.1/172.31.0.1/"
+    private static let manyCPUs =
+        "s/resources: { sharedMemory/resources: { cpus: 64.5, sharedMemory/"
+
     @Test(
         "a change to every server is listed once",
-        arguments: ["$a firewall: { clients: [10.9.0.0/16] }", "s/172.30.0.1/172.31.0.1/"])
-    func grouped(edit: String) throws {
+        arguments: [
+            ("$a firewall: { clients: [10.9.0.0/16] }", ["~ firewall "]),
+            (
+                newAddresses,
+                [
+                    "~ certificates ", "valid for 5 years", "~ haproxy ", "~ pooler ",
+                    "haproxy.cfg follows the changes to the members",
+                    "on node-2: ports  172.30.0.12:6432:6432", "access lost: haproxy on",
+                    "access lost: each of postgres-", "[certificate-name-missing]",
+                ]
+            ),
+            (
+                manyCPUs,
+                [
+                    "is limited to cpus: 64.5", "[server-lacks-resource]",
+                    "it needs 64.5 CPUs, but its server has ",
+                ]
+            ),
+            ("s/replicas: 2/replicas: 1/", ["haproxy.cfg follows the changes to the members"]),
+        ])
+    func grouped(edit: String, phrases: [String]) throws {
         let folder = try Folder()
         let outcome = try Program.shell(
             #"cd "$1" && sed "$3" "$2/cluster.yaml" > cluster.yaml && "$0" plan cluster.yaml --observed "$2/observation.json" --without-secrets"#,
             folder.url.path, Checkout.root.appending(path: "examples/demo").path, edit)
-        let rows = outcome.output.matches(of: #/~ (?:firewall|certificates) +on (.*?)  /#).map(\.1)
-        #expect(rows == ["node-2, node-3, node-1"], "\(outcome.text)")
-        #expect(outcome.output.matches(of: /access lost: haproxy on/).count <= 1)
+        for phrase in phrases {
+            #expect(outcome.output.ranges(of: phrase).count == 1, "\(phrase)\n\(outcome.text)")
+        }
+        #expect(!outcome.output.contains("(differs)"), "\(outcome.text)")
     }
 
     @Test("shows an update, a new replica, a refusal and an HTML plan, and applies nothing")
