@@ -20,8 +20,9 @@ struct SSHConversationTests {
     func terminal() async throws {
         let (keys, screen) = (Pipe(), Pipe())
         try keys.fileHandleForWriting.write(contentsOf: Data("ada\r".utf8))
+        // The terminal echoes the keys at any moment, so the size and the type are printed in one write.
         let program =
-            "test -t 0 && stty size && echo $TERM && read name && echo hello $name; exit 7"
+            "test -t 0 && echo $(stty size) $TERM && read name && echo hello $name; exit 7"
         let status = try await nodes.converse(
             Script(program, limit: .seconds(60)), on: "one",
             terminal: Terminal(kind: "vt100", size: TerminalSize(columns: 97, rows: 31)),
@@ -32,7 +33,7 @@ struct SSHConversationTests {
         try screen.fileHandleForWriting.close()
         let shown = String(
             decoding: try screen.fileHandleForReading.readToEnd() ?? Data(), as: UTF8.self)
-        #expect(shown.contains("31 97\r\nvt100\r\n"), "\(shown)")
+        #expect(shown.contains("31 97 vt100"), "\(shown)")
         #expect(shown.hasSuffix("hello ada\r\n"), "\(shown)")
         // The connection serves others as before.
         let result = try await nodes.ask(Query(Script("echo on", limit: .seconds(60))), on: "one")
