@@ -378,9 +378,8 @@ struct BlueprintTests {
 
     @Test("every container carries the cluster's label")
     func labels() throws {
-        for spec in try blueprint(Fixture.threeNodes).containers.values {
-            #expect(spec.labels["matriarch.cluster"] == "gardenos-dev-cluster")
-        }
+        let containers = try blueprint(Fixture.threeNodes).containers.values
+        #expect(Set(containers.map { $0.labels["matriarch.cluster"] }) == ["gardenos-dev-cluster"])
     }
 
     @Test("names and passwords that are hostile to SQL and psql stay themselves")
