@@ -76,6 +76,12 @@ class HazardTests(Migrating):
         self.assertIn("warehouse", survey)
 
     def test_short_transactions_with_row_locks_allow_a_proof(self):
+        self.prove_beside_writers("select from film where id = 1 for update", proofs=3)
+
+    def test_short_transactions_with_advisory_locks_allow_a_proof(self):
+        self.prove_beside_writers("select pg_advisory_xact_lock(1)", proofs=5)
+
+    def prove_beside_writers(self, lock, proofs):
         self.start()
         is_done = threading.Event()
 
@@ -85,7 +91,7 @@ class HazardTests(Migrating):
                 while not is_done.is_set():
                     if inserts_first := not inserts_first:
                         cursor.execute("insert into film default values")
-                    cursor.execute("select from film where id = 1 for update")
+                    cursor.execute(lock)
                     time.sleep(0.01)
                     cursor.execute("update film set title = 'x' where id = 1")
                     connection.commit()
@@ -94,7 +100,7 @@ class HazardTests(Migrating):
         for writer in writers:
             writer.start()
         try:
-            for _ in range(3):
+            for _ in range(proofs):
                 self.assertEqual(self.prove(), [])
         finally:
             is_done.set()

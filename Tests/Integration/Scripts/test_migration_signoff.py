@@ -1,12 +1,8 @@
 #!/usr/bin/python3
 """Sources without a superuser, and schemas that once passed `migrate check` and then failed or lost a privilege."""
 
-import contextlib
-import threading
-import time
 import unittest
 
-import psycopg2
 from test_migration import RECENT, Migrating, needs_recent, until
 
 DEFINER = "create function who() returns name security definer return current_user"
@@ -137,32 +133,6 @@ class ObstacleTests(Migrating):
         self.assertEqual(self.prove(), [])
         self.old("alter table job drop constraint job_state_check, add constraint job_state_check check (status in ('new', 'lost'))")
         self.assertEqual(self.prove(), ["TABLE public.job differs between the source and the cluster"])
-
-    def test_short_transactions_with_advisory_locks_allow_a_proof(self):
-        self.start()
-        is_done = threading.Event()
-
-        def write(inserts_first):
-            with contextlib.closing(psycopg2.connect(host=self.source.folder, dbname="old", user="app")) as connection:
-                cursor = connection.cursor()
-                while not is_done.is_set():
-                    if inserts_first := not inserts_first:
-                        cursor.execute("insert into film default values")
-                    cursor.execute("select pg_advisory_xact_lock(1)")
-                    time.sleep(0.01)
-                    cursor.execute("update film set title = 'x' where id = 1")
-                    connection.commit()
-
-        writers = [threading.Thread(target=write, args=[number % 2]) for number in range(8)]
-        for writer in writers:
-            writer.start()
-        try:
-            for _ in range(5):
-                self.assertEqual(self.prove(), [])
-        finally:
-            is_done.set()
-            for writer in writers:
-                writer.join()
 
     def test_a_change_after_the_preparation_stops_the_switch(self):
         self.start()
