@@ -7,16 +7,16 @@ import Testing
 @Suite("The impact of every manifest key") struct ImpactTableTests {
     private static let environment = ProcessInfo.processInfo.environment
 
-    /// `make test` plans one edit of a sample of the keys, and `make integration` plans all edits with `IMPACT_EDITS=all`.
+    /// `make test` plans one edit of a sample of the keys, and `make integration` plans all edits with `ALL_CASES=1`.
     /// That also plans each edit as a preview and offline. `IMPACT_KEYS=backups` selects rows.
     @Test("adding, changing, removing and reordering must have the reviewed impact")
     func edits() throws {
         var walk = try Walk()
         let (plansAll, prefix) = (
-            Self.environment["IMPACT_EDITS"] == "all", Self.environment["IMPACT_KEYS"]
+            Tier.wantsAllCases, Self.environment["IMPACT_KEYS"]
         )
         let rows = try ImpactTable.rows().filter { $0.keys.hasPrefix(prefix ?? "") }
-        let sample = Set(Tier.sample(rows, step: plansAll || prefix != nil ? 1 : 6).map(\.line))
+        let sample = Set(Tier.sample(rows, step: prefix != nil ? 1 : 6).map(\.line))
         for row in rows where sample.contains(row.line) || Self.previewed.contains(row.keys) {
             try walk.check(
                 plansAll ? row : row.withOneEdit,

@@ -11,7 +11,7 @@ struct OperationStoryTests {
 
     @Test(
         "succeed after kills and faults, with every feature enabled",
-        arguments: OperationStory.Kind.allCases)
+        arguments: Scale.sample(OperationStory.Kind.allCases))
     func everyKind(_ kind: OperationStory.Kind) async throws {
         var story = OperationStory(seed: 1)
         (story.kind, story.features) = (kind, .all)
