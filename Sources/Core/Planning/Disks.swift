@@ -166,6 +166,6 @@ extension Draft {
         advise(
             code: .dataPathNotApplied,
             "\(key) applies to new members only, so the existing \(what) of \(names) is not moved"
-                + (mayMove ? ". To move \(first), see docs/scaling.md" : ""))
+                + (mayMove ? ". To move \(first), see docs/disks.md" : ""))
     }
 }

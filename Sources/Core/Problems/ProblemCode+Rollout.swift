@@ -140,7 +140,7 @@ extension ProblemCode {
             space than that copy needs.
             """,
         remedy: """
-            Free up disk space, mount a larger disk (docs/scaling.md), or put the member on \
+            Free up disk space, mount a larger disk (docs/disks.md), or put the member on \
             another server.
             """)
 

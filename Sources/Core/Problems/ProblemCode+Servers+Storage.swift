@@ -58,7 +58,7 @@ extension ProblemCode {
             under that path is empty or missing. The usual cause is a disk that was not mounted after a reboot.
             """,
         remedy: """
-            Mount the disk at that path, and apply again (docs/scaling.md). Do not create a plain directory \
+            Mount the disk at that path, and apply again (docs/disks.md). Do not create a plain directory \
             instead: the data would be stored on the root file system.
             """)
 
@@ -79,7 +79,7 @@ extension ProblemCode {
             afterward. Matriarch never moves the data of an existing member.
             """,
         remedy: """
-            To move a member, remove it and its data, and apply so that it is created again; docs/scaling.md has \
+            To move a member, remove it and its data, and apply so that it is created again; docs/disks.md has \
             the commands. Move one member at a time, and switch over before you move the leader. Never remove the \
             data of an etcd member unless etcd has at least three members and all are healthy.
             """)
