@@ -32,11 +32,6 @@ package struct SecretReferences: Codable, Equatable, Sendable {
         }
     }
 
-    /// Where a recorded reference to one whole secret gets its value, such as `env APP_PASSWORD`.
-    fileprivate static func source(of reference: String?) -> Substring? {
-        reference?.wholeMatch(of: #/secret \S+ \((.+)\)/#)?.1
-    }
-
     /// The record as a file of the project directory.
     package var file: FileSpec { Self.note.file(self) }
 }
@@ -69,12 +64,6 @@ extension Draft {
         let uses = desired.secretUses
         let changes = SettingChange.all(from: recorded, to: SecretReferences(desired).references)
             .filter { change in
-                // A secret that is only renamed keeps its value.
-                if let source = SecretReferences.source(of: change.old),
-                    source == SecretReferences.source(of: change.new)
-                {
-                    return false
-                }
                 let isDerived = Secrets.made(for: desired).contains {
                     change.key == "secrets.\($0)"
                 }

@@ -74,13 +74,6 @@ import Testing
                 reason))
     }
 
-    @Test("a secret with a new name and the same source changes no password")
-    func renamedSecret() throws {
-        let edit =
-            "{ secrets: { renamed: { env: APP } }, postgres: { roles: { app: { password: { secret: renamed } } } } }"
-        #expect(try look(edit, withSecrets: false).plan.steps.flatMap(\.impacts).isEmpty)
-    }
-
     @Test(
         "no backup key is lost when a rotation is interrupted and reverted, and the full backup is still taken"
     )
