@@ -60,7 +60,8 @@ extension ProblemCode {
         cause: """
             The leader has to be replaced by a switchover, for example before it is recreated, removed or stopped \
             for maintenance, but no replica can be promoted. A candidate must be a healthy, streaming replica \
-            whose tags allow promotion. In synchronous mode, it must also be a synchronous standby.
+            whose tags allow promotion. In synchronous mode, it must also be a synchronous standby. After a \
+            leader change, Patroni needs some seconds to choose one.
             """,
         remedy: """
             Repair a replica, or add one by raising `postgres.replicas`. Then run the command again.

@@ -108,6 +108,12 @@ class Drill:
     def await_health(self):
         if not wait_for(lambda: not self.cluster.problems(), 300, interval=2):
             raise Failure(f"the cluster did not heal: {self.cluster.problems()}")
+        # After a leader change, Patroni chooses the synchronous standby in one of its next cycles.
+        if not wait_for(self.has_synchronous_standby, 60):
+            raise Failure("Patroni chose no synchronous standby")
+
+    def has_synchronous_standby(self):
+        return not self.cluster.problems() and any(member["role"] == "sync standby" for member in self.cluster.members)
 
     def cut_power(self, of_leader):
         print(f"== a power cut of {'the leader' if of_leader else 'a replica'}")
