@@ -1,6 +1,7 @@
 """The parts of `make release-test` and `make drills`. Split a part that takes more than 20 minutes on two cores."""
 
 import dataclasses
+import itertools
 import os
 import pathlib
 import re
@@ -18,6 +19,8 @@ class Part:
     is_for_release: bool = False
     needs_lab: bool = True
     variables: dict[str, str] = dataclasses.field(default_factory=dict)
+    # The part's position among the parts of its suite.
+    position: int = 0
 
     def is_named(self, name: str) -> bool:
         """`BackupTests` also names each part into which that suite is split."""
@@ -82,6 +85,7 @@ def suite_parts(suite: str, variant: str = "", **variables: str) -> Iterator[Par
 
     selections = SUITES.get(suite, [Tests(10)])
     named = [name for tests in selections for name in tests.names.split()]
+    positions = itertools.count()
     for tests in selections:
         names = tests.names.split()
         options = [f"SUITE={pattern(names) if names else suite}"] + ([f"SKIP={pattern(named)}"] if named and not names else [])
@@ -90,7 +94,7 @@ def suite_parts(suite: str, variant: str = "", **variables: str) -> Iterator[Par
         for shard in range(1, shards + 1):
             words = [variant, suite, names[0] if names else "rest" if named else "", str(shard) if shards > 1 else ""]
             yield Part("-".join(filter(None, words)), LAB_TEST + options, tests.minutes, tests.release and not variant,
-                       variables={**variables, "MATRIARCH_SHARD": f"{shard}/{shards}"})
+                       variables={**variables, "MATRIARCH_SHARD": f"{shard}/{shards}"}, position=next(positions))
 
 
 def all_parts() -> list[Part]:

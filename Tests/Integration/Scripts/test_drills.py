@@ -83,6 +83,10 @@ class DrillsTests(unittest.TestCase):
         self.write(".build/drills/results.json", json.dumps({"one-1": {"last_pass_seconds": 900}}))
         self.assertEqual(self.drills("--minutes", "10"), (0, ["one-2"]))
 
+    def test_the_first_run_visits_each_suite_before_it_returns_to_one(self):
+        self.write("scripts/drill_parts.py", PARTS.replace('name == "final")', 'name == "final", position=name == "one-2")'))
+        self.assertEqual(self.drills(), (0, ["one-1", "long", "one-2"]))
+
     def test_a_commit_discards_no_result(self):
         self.drills("one-1")
         self.write("new", "")
@@ -138,6 +142,9 @@ class PartsTests(unittest.TestCase):
             self.assertEqual(shards, [f"{number + 1}/{count}" for number in range(count)], test)
         for part in parts:
             self.assertTrue(any(self.selects(part, test) for test in self.tests), part.name)
+
+    def test_the_parts_of_a_suite_are_numbered_across_its_selections(self):
+        self.assertEqual([part.position for part in self.parts if part.is_named("FaultTests")], list(range(6)))
 
     def test_each_named_test_exists(self):
         for suite, selections in self.module["SUITES"].items():
