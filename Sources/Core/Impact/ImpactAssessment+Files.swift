@@ -67,10 +67,22 @@ extension ImpactAssessment {
         }
         return paths.flatMap { path in
             guard situation.node(node)?.files[path]?.isSigned == true else { return [Cause]() }
-            return (situation.settingChanges(in: path, on: node) ?? []).compactMap {
-                inManifestTerms($0, of: path)?.cause
+            let own = (situation.settingChanges(in: path, on: node) ?? []).compactMap {
+                inManifestTerms($0, of: path)
             }
+            return (own + changedProxyPort(in: path)).map(\.cause)
         }.withoutDuplicates
+    }
+
+    /// Each pooler's file names the port of HAProxy that it connects to, which is the same on every server.
+    private func changedProxyPort(in path: String) -> [SettingChange] {
+        guard let key = ["pooler/write.ini": "ports.write", "pooler/read.ini": "ports.read"][path],
+            let node = desired.haproxy?.nodes.first,
+            let changes = situation.settingChanges(in: HAProxy.configurationPath, on: node)
+        else { return [] }
+        return changes.filter { $0.key == key }.map {
+            SettingChange(key: "haproxy.\(key)", old: $0.old, new: $0.new)
+        }
     }
 
     private func inManifestTerms(_ change: SettingChange, of path: String) -> SettingChange? {

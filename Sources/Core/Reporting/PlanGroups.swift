@@ -6,7 +6,8 @@ extension PlanReport {
     /// How the reasons begin that explain a difference in each file.
     private static let keysInFiles = [
         proxyFile: ["haproxy."], "pooler/hba": ["login rules "],
-        "pooler/write.ini": ["pooler.", "share of "], "pooler/read.ini": ["pooler.", "share of "],
+        "pooler/write.ini": ["pooler.", "share of ", "haproxy.ports.write"],
+        "pooler/read.ini": ["pooler.", "share of ", "haproxy.ports.read"],
     ]
 
     var nodes: Set<NodeName> {

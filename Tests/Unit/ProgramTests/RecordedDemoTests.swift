@@ -58,6 +58,10 @@ struct RecordedDemoTests {
                 ]
             ),
             ("s/replicas: 2/replicas: 1/", ["haproxy.cfg follows the changes to the members"]),
+            (
+                "/^haproxy:/a\\  ports: { write: 6000, read: 6001 }",
+                ["haproxy.ports.write  5000 → 6000", "haproxy.ports.read  5001 → 6001"]
+            ),
         ])
     func grouped(edit: String, phrases: [String]) throws {
         let folder = try Folder()
