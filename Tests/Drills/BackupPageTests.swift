@@ -114,7 +114,7 @@ extension LabTests {
         /// The old data is now that with all films.
         private func goBackByHand(_ page: Page) throws {
             let history = try page.type("matriarch history cluster.yaml")
-            let steps = history.components(separatedBy: "restore:")[0]
+            let steps = history.components(separatedBy: " restore:")[0]
             let step = try #require(steps.matches(of: /stop:(postgres-\d)/).last)
             let member = String(step.1)
             let node = try Lab.node(of: member)
