@@ -40,6 +40,7 @@ extension LabTests {
             try page.type("matriarch plan cluster.yaml")
             try getBackTable(page)
             try copyDatabase(page)
+            try selectBackup(page)
             try goBack(page)
             try goBackByHand(page)
             try prove(page)
@@ -96,6 +97,23 @@ extension LabTests {
             try page.type("matriarch psql cluster.yaml -- -c 'create database old'")
             try page.type("matriarch backup load cluster.yaml shop.dump old")
             #expect(try films(in: "old") == "1000")
+        }
+
+        private func selectBackup(_ page: Page) throws {
+            try page.type("matriarch backup create cluster.yaml")
+            let names = try page.type("matriarch backup list cluster.yaml")
+                .matches(of: /base_\w+/).map { String($0.0) }
+            try #require(names.count == 2, "\(names)")
+            let example = "base_000000010000000000000031"
+            let copy = try page.type(
+                "matriarch restore cluster.yaml --to latest --backup \(example) --as older",
+                [example: names[1]])
+            let place = try BackupTests.place(of: copy)
+            let count = try Lab.sql(
+                "SELECT count(*) FROM film", host: place.host, port: place.port, database: "shop")
+            #expect(count == "1000")
+            try page.type(
+                "matriarch restore cluster.yaml --remove before-drop", ["before-drop": "older"])
         }
 
         private func goBack(_ page: Page) throws {
@@ -157,6 +175,9 @@ extension LabTests {
             #expect(proofs.count == 2, "\(history)")
             #expect(proofs.first?.contains(": restored in ") == true, "\(proofs)")
             #expect(proofs.last?.contains(", failed after ") == true, "\(proofs)")
+            let checked = try page.type(
+                "matriarch verify cluster.yaml --checksums MEMBER", ["MEMBER": "postgres-2"])
+            #expect(checked.contains("checksum"), "\(checked)")
         }
 
         private func goWithoutMatriarch(_ page: Page) throws {
