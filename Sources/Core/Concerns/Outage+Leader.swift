@@ -30,14 +30,19 @@ extension Concerns {
             member.answer?.state.isDown == true || member.failsToStart
                 || member.activity?.complaint != nil
         else { return "" }
-        func end(_ name: MemberName) -> Int64 {
-            health[name].answer.flatMap { $0.receivedLocation ?? $0.location } ?? 0
+        // The most WAL decides. On a tie, the synchronous standby is the one that Patroni would promote.
+        func rank(_ name: MemberName) -> (Int64, Int) {
+            let answer = health[name].answer
+            return (
+                answer?.receivedLocation ?? answer?.location ?? 0,
+                answer?.isSyncStandby == true ? 1 : 0
+            )
         }
         let successors = situation.successors
         let candidate = successors.byPriority.filter {
             health[$0].serves && successors.roomMissing(for: $0) == nil
                 && !Rules.mayNotLead($0, situation.topology, observed)
-        }.max { end($0) < end($1) }
+        }.max { rank($0) < rank($1) }
         return candidate.map { ". To promote a replica instead: matriarch recover --keep \($0)" }
             ?? ""
     }
