@@ -70,15 +70,17 @@ extension ImpactAssessment {
             let own = (situation.settingChanges(in: path, on: node) ?? []).compactMap {
                 inManifestTerms($0, of: path)
             }
-            return (own + changedProxyPort(in: path)).map(\.cause)
+            return (own + changedProxyPort(in: path, on: node)).map(\.cause)
         }.withoutDuplicates
     }
 
-    /// Each pooler's file names the port of HAProxy that it connects to, which is the same on every server.
-    private func changedProxyPort(in path: String) -> [SettingChange] {
+    /// Each pooler's file names the port of HAProxy that it connects to. A hand-edited haproxy.cfg explains nothing.
+    private func changedProxyPort(in path: String, on node: NodeName) -> [SettingChange] {
         guard let key = ["pooler/write.ini": "ports.write", "pooler/read.ini": "ports.read"][path],
-            let node = desired.haproxy?.nodes.first,
-            let changes = situation.settingChanges(in: HAProxy.configurationPath, on: node)
+            let proxies = desired.haproxy?.nodes,
+            let proxy = proxies.contains(node) ? node : proxies.first,
+            let changes = situation.settingChanges(in: HAProxy.configurationPath, on: proxy),
+            !changes.contains(where: { $0.key == "edited" })
         else { return [] }
         return changes.filter { $0.key == key }.map {
             SettingChange(key: "haproxy.\(key)", old: $0.old, new: $0.new)
