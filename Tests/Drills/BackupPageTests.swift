@@ -173,7 +173,7 @@ extension LabTests {
             let history = try Matriarch.run("history", page.manifest).output
             let proofs = history.split(separator: "\n").filter { $0.contains("backup verify on") }
             #expect(proofs.count == 2, "\(history)")
-            #expect(proofs.first?.contains(": restored in ") == true, "\(proofs)")
+            #expect(proofs.first?.contains(": passed in ") == true, "\(proofs)")
             #expect(proofs.last?.contains(", failed after ") == true, "\(proofs)")
             let checked = try page.type(
                 "matriarch verify cluster.yaml --checksums MEMBER", ["MEMBER": "postgres-2"])
