@@ -73,10 +73,29 @@ extension LabTests {
             try waitUntilHealthy()
         }
 
+        /// Without recycled segments, the leader crashes at its next WAL switch, and a failover races with `status`.
+        private func recycleWAL() throws {
+            let segment = [
+                "SELECT pg_logical_emit_message(true, 'drill', '')", "SELECT pg_switch_wal()",
+            ]
+            let spare =
+                "SELECT count(*) >= 3 FROM pg_ls_waldir()"
+                + " WHERE length(name) = 24 AND name > pg_walfile_name(pg_current_wal_lsn())"
+            let statements =
+                repeatElement(segment, count: 6).flatMap { $0 } + ["CHECKPOINT", spare]
+            try Lab.until("the leader has spare WAL segments") {
+                try Matriarch.start(
+                    ["psql", try DefaultCluster.running().write(), "--", "-At"]
+                        + statements.map { "--command=\($0)" }
+                ).wait().output.hasSuffix("t\n")
+            }
+        }
+
         @Test("writes resume after the leader's disk has filled up")
         func fullDisk() throws {
             let manifest = try DefaultCluster.running()
             let node = try Lab.node(of: try Lab.leader())
+            try recycleWAL()
             try Lab.lab("fault", "full-disk", node)
             defer { _ = try? Lab.lab("fault", "free-disk", node) }
             try followStatus(after: "the disk on \(node) is full")
