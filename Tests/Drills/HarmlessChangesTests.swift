@@ -7,8 +7,9 @@ extension LabTests {
     @Suite(.serialized, DefaultCluster.Scope()) struct HarmlessChangesTests {
         private typealias Edits = KeyValuePairs<String, String>
 
-        /// Limits that the batches raise, and write access for the second role.
+        /// Limits that the batches raise, write access for the second role, and a limit on the WAL of a new slot.
         private static let start: Edits = [
+            "max_connections: 100": "max_connections: 100, max_slot_wal_keep_size: 1GB",
             "connectionLimit: 10, reads: [crm]": "connectionLimit: 20, writes: [crm]",
             "  synchronous: true\n": "  synchronous: true\n  resources: { memory: 1GiB }\n",
             "pooler:\n": "pooler:\n  poolSize: 10\n",
