@@ -46,26 +46,26 @@ extension PlanReport {
         let (nodes, members) = (nodes, members)
         return outline.impactKinds.flatMap { kind in
             outline.impacts.filter { $0.kind == kind }.map(\.text)
-                .grouped(across: nodes, members: members).map { Impact(kind, $0) }
+                .grouped(across: nodes, subjects: members).map { Impact(kind, $0) }
         }
     }
 
     /// `alarms`, with one entry for a concern that several servers have.
     var shownAlarms: [Concern] {
-        let nodes = nodes
+        let (nodes, subjects) = (nodes, members.union(nodes.map(\.rawValue)))
         return alarms.groups { [$0.code?.id, "\($0.level)", $0.remedy] }.flatMap { group in
-            group.map(\.text).grouped(across: nodes).map(group[0].with(text:))
+            group.map(\.text).grouped(across: nodes, subjects: subjects).map(group[0].with(text:))
         }
     }
 
     /// The notes, with one entry for advice that concerns several servers.
     var groupedNotes: [JSONValue] {
-        let nodes = nodes
+        let (nodes, subjects) = (nodes, members.union(nodes.map(\.rawValue)))
         return notes.groups { $0.type == "advice" ? $0["code"] ?? $0 : $0 }.flatMap { group in
             guard group.count > 1, group[0].type == "advice", let fields = group[0].object else {
                 return group
             }
-            return group.map { $0.text("text") }.grouped(across: nodes).map {
+            return group.map { $0.text("text") }.grouped(across: nodes, subjects: subjects).map {
                 .object(fields.merging(["text": .string($0)]) { $1 })
             }
         }
@@ -161,11 +161,13 @@ extension [String] {
     /// Joins the sentences that differ only in a port, and then those that differ only in a server and its address:
     /// `haproxy on a, b stops listening on ports 5000, 5001 of 10.0.0.1, 10.0.0.2`.
     ///
-    /// - Parameter members: sentences may also differ in their subject, if it is one of these.
-    func grouped(across nodes: Set<NodeName>, members: Set<String> = []) -> [String] {
+    /// - Parameter subjects: sentences may also differ in their first word, if it is one of these, with or without a colon.
+    func grouped(across nodes: Set<NodeName>, subjects: Set<String> = []) -> [String] {
         joining { $0 == "port" && $1.allSatisfy(\.isNumber) }
             .joining { previous, word in
-                guard let previous else { return members.contains(String(word)) }
+                guard let previous else {
+                    return subjects.contains(String(word.hasSuffix(":") ? word.dropLast() : word))
+                }
                 return (previous == "on" || previous == "of")
                     && (nodes.contains(NodeName(String(word)))
                         || word.wholeMatch(of: /(\d+\.){3}\d+|[\da-f]*:[\da-f]*:[\da-f:]*/) != nil)
@@ -181,8 +183,13 @@ extension [String] {
             let columns = sentences[0].indices.map { index in
                 sentences.map { $0[index] }.withoutDuplicates
             }
-            return (columns[0].count > 1 ? "each of " : "")
-                + columns.map { $0.joined(separator: ", ") }.joined(separator: " ")
+            var words = columns.map { $0.joined(separator: ", ") }
+            if columns[0].count > 1 {
+                words[0] =
+                    words[0].hasSuffix(":")
+                    ? words[0].replacing(":,", with: ",") : "each of \(words[0])"
+            }
+            return words.joined(separator: " ")
         }
     }
 }

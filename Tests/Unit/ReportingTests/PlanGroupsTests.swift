@@ -20,6 +20,15 @@ struct PlanGroupsTests {
             ] + others)
     }
 
+    @Test("sentences are joined by their subject only if it is a server or a member")
+    func subjects() {
+        let sentences = ["a has no rules", "b has no rules", "it has no rules", "m: no", "n: no"]
+        #expect(
+            sentences.grouped(across: [], subjects: ["a", "b", "m", "n"]) == [
+                "each of a, b has no rules", "it has no rules", "m, n: no",
+            ])
+    }
+
     @Test("blockers are joined only if they have the same cause and remedy")
     func blockers() {
         let blockers = [("etcd-1", "3.3"), ("etcd-2", "3.4"), ("etcd-3", "3.3")].map {

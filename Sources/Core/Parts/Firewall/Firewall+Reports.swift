@@ -18,7 +18,7 @@ extension Firewall {
                     "\(node) \(answer.riskAtBoot)",
                     remedy: answer.hasServiceManager
                         ? again
-                        : "\(node) has no systemd, so add this command to its boot scripts, and then set firewall.boot to manual: nft -f"
+                        : "without systemd, add this command to the server's boot scripts, and then set firewall.boot to manual: nft -f"
                             + " \(concerns.situation.desired.project.directory)/\(Self.path)")
             }
         }

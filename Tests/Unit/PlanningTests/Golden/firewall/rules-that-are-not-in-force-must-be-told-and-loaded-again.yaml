@@ -21,4 +21,4 @@ plan: |
 concerns: |
   exit 1
   critical firewall node-2: node-2 has no firewall rules loaded. To do: reload the rules: matriarch apply
-  warning firewall node-1: node-1 would not load its firewall rules after a reboot. To do: node-1 has no systemd, so add this command to its boot scripts, and then set firewall.boot to manual: nft -f /opt/crm/firewall/rules.nft
+  warning firewall node-1: node-1 would not load its firewall rules after a reboot. To do: without systemd, add this command to the server's boot scripts, and then set firewall.boot to manual: nft -f /opt/crm/firewall/rules.nft
