@@ -10,12 +10,12 @@ extension LabTests {
             arguments: PipelineRunner.Service.allCases)
         func wholeWay(_ service: PipelineRunner.Service) throws {
             try Lab.lab("up", "three")
-            let old = try Manifest.three()
+            // The null resets the value that the other service's run has applied.
+            let old = try Manifest.three().replacing(
+                "max_connections: 100", "max_connections: 100, work_mem: null")
             if try Matriarch.plan(old).status != 0 { try Matriarch.apply(old) }
-            // What the manifest no longer names stays as it is.
             let memory = service == .github ? "5MB" : "6MB"
-            let new = try old.replacing(
-                "max_connections: 100", "max_connections: 100, work_mem: \(memory)")
+            let new = try old.replacing("work_mem: null", "work_mem: \(memory)")
             let runner = try PipelineRunner(service, reviewed: old)
 
             let proposed = try runner.play("propose", new)
