@@ -50,7 +50,7 @@ extension Question {
 }
 
 /// A query that ended with another status than 0.
-private struct FailedQuery: Error, CustomStringConvertible {
+struct FailedQuery: Error, CustomStringConvertible {
     var description: String
 }
 

@@ -8,10 +8,15 @@ package struct ContainerProgram: Sendable {
 }
 
 extension ContainerProgram {
-    /// Asks whether the program succeeds. It must change nothing.
-    var check: Question<Void> {
-        Question(on: node, read: { _ in }) {
-            try ContainerExec.script(words, in: container, hasTerminal: false)
+    /// Asks why the program refuses with exit status 3; `nil` if it succeeds. It must change nothing.
+    func refusal() throws -> Question<String?> {
+        let script = try ContainerExec.script(words, in: container, hasTerminal: false)
+        return Question(on: node, Query(script)) { result in
+            guard !result.succeeded else { return nil }
+            guard result.status == .exited(3) else {
+                throw FailedQuery(description: result.complaint)
+            }
+            return String((result.words ?? result.complaint).trimmingPrefix("matriarch: "))
         }
     }
 

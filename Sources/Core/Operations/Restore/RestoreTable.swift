@@ -27,8 +27,10 @@ package struct RestoreTable: Sendable {
             whileUnfinished: .init(upgrade: .refuse, migration: .ask, restore: .refuse))
         try await runner.run(job) { look in
             let copy = try await restore.prepare(look, by: runner)
-            try await runner.answer(
-                to: ContainerProgram(programs.check, in: look.present(), of: look).check, in: look)
+            let check = try ContainerProgram(programs.check, in: look.present(), of: look)
+            if let reason = try await runner.answer(to: check.refusal(), in: look) {
+                throw ProcedureRefusal(look.observed.redactor().redact(reason))
+            }
             return copy
         } describe: { copy in
             [
