@@ -27,15 +27,6 @@ struct Checkpoint: Action.Task {
 }
 
 extension Draft {
-    /// PostgreSQL crashes if it cannot write a checkpoint. Patroni then drops the synchronous standby, and cannot
-    /// configure a new one on a full disk, so no replica could be promoted.
-    func hasRoomForCheckpoint(_ member: MemberName) -> Bool {
-        guard let node = topology.member(member)?.node else { return true }
-        return !DiskRoom.all(on: situation.node(node)).contains {
-            $0.free.bytes < 4 * DiskRoom.logFile.bytes && topology.has(member, on: $0)
-        }
-    }
-
     /// Clients that are held while Postgres restarts would wait for it, too. A switchover has one in any case.
     func checkpoint(before action: Action, after: [StepID]) -> [StepID] {
         let checkpoint: Checkpoint
@@ -46,7 +37,6 @@ extension Draft {
             checkpoint = Checkpoint(member: member, limit: .seconds(60))
         default: return []
         }
-        guard hasRoomForCheckpoint(checkpoint.member) else { return [] }
         return [
             add(
                 "checkpoint-before-restart:\(checkpoint.member)", .task(checkpoint),

@@ -121,13 +121,11 @@ struct RolloutStage: Stage {
         ReloadStage(draft).refuseToLose(new)
         // Patroni has one written before it stops the leader. That may take long, and what the guards
         // saw before it counts for nothing after it.
-        if draft.hasRoomForCheckpoint(old) {
-            draft.add(
-                "checkpoint:\(old)", .task(Checkpoint(member: old)),
-                because: [.topology("a checkpoint on \(old) shortens the switchover")],
-                in: .members, after: draft.beforeNextMember + draft.reloads,
-                done: .commandSucceeded, limit: Checkpoint.limit)
-        }
+        draft.add(
+            "checkpoint:\(old)", .task(Checkpoint(member: old)),
+            because: [.topology("a checkpoint on \(old) shortens the switchover")], in: .members,
+            after: draft.beforeNextMember + draft.reloads, done: .commandSucceeded,
+            limit: Checkpoint.limit)
         // Nobody could write there once it is full.
         let full =
             situation.successors.roomMissing(for: old) == nil

@@ -6,5 +6,6 @@ plan: |
 ---
 seen: { node-1: { freeSpace: 0, diskSize: 15GiB } }
 plan: |
-  [] -> #1 switchover:postgres-3, writePause, postgres-3 becomes the leader
+  [] -> #1 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [1] -> #2 switchover:postgres-3, writePause, postgres-3 becomes the leader
   alarm: writes are failing because the disk on node-1 is full
