@@ -10,7 +10,8 @@ import ssl
 import subprocess
 import time
 
-DAY = 86400
+# One time for all certificates, because a plan groups those that expire in the same second.
+NOW, DAY = time.time(), 86400
 
 # `openssl ca` is the only command that sets both dates of a certificate in every version of OpenSSL.
 CONFIGURATION = """
@@ -88,7 +89,7 @@ class Authority:
 
     def files(self, manifest, node, days):
         """(mode, text) by path in the project's directory. The server's certificates expire in `days`."""
-        ends = int(time.time() + days * DAY)
+        ends = int(NOW + days * DAY)
         server = self.issue(node, names_of(manifest, node), ends)
         files = {f"trust/{name}.crt": (0o644, self.certificate) for name in ("authority", "signers", "members")}
         files |= {"tls/server.pem": (0o400, server), "tls/client.pem": (0o400, self.issue(node, [], ends))}
