@@ -74,6 +74,19 @@ struct RecordedDemoTests {
         #expect(!outcome.output.contains("(differs)"), "\(outcome.text)")
     }
 
+    @Test("a port that was edited in haproxy.cfg is not named as a change of the manifest")
+    func editedProxyPort() throws {
+        let folder = try Folder()
+        let edit =
+            #"s/"ports.write" : "5000"/"ports.write" : "5900", "edited" : "true"/;"#
+            + #"/\/\(haproxy.cfg\|write.ini\)" :/{n;s/: "..../: "0000/}"#
+        let outcome = try Program.shell(
+            #"cd "$1" && sed "$3" "$2/observation.json" > edited.json && "$0" plan "$2/cluster.yaml" --observed edited.json --without-secrets"#,
+            folder.url.path, Checkout.root.appending(path: "examples/demo").path, edit)
+        #expect(outcome.output.contains("pooler/write.ini"), "\(outcome.text)")
+        #expect(!outcome.output.contains("5900 → 5000"), "\(outcome.text)")
+    }
+
     @Test("shows an update, a new replica, a refusal and an HTML plan, and applies nothing")
     func demo() throws {
         let folder = try Folder()
