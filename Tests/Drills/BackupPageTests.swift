@@ -105,13 +105,18 @@ extension LabTests {
                 .matches(of: /base_\w+/).map { String($0.0) }
             try #require(names.count == 2, "\(names)")
             let example = "base_000000010000000000000031"
+            let older = try #require(names.min())
             let copy = try page.type(
                 "matriarch restore cluster.yaml --to latest --backup \(example) --as older",
-                [example: names[1]])
+                [example: older])
             let place = try BackupTests.place(of: copy)
             let count = try Lab.sql(
                 "SELECT count(*) FROM film", host: place.host, port: place.port, database: "shop")
             #expect(count == "1000")
+            // A backup is named after its first WAL segment, which its label records.
+            let label = try Lab.sql(
+                "SELECT pg_read_file('backup_label.old')", host: place.host, port: place.port)
+            #expect(label.contains("(file \(older.dropFirst("base_".count).prefix(24)))"))
             try page.type(
                 "matriarch restore cluster.yaml --remove before-drop", ["before-drop": "older"])
         }
