@@ -91,22 +91,45 @@ extension LabTests {
             }
         }
 
-        @Test("writes resume after the leader's disk has filled up")
-        func fullDisk() throws {
+        /// Fills the leader's disk, and expects that `cure` makes another member the leader without losing a row.
+        private func withFullDisk(_ name: String, cure: (String) throws -> Void) throws {
             let manifest = try DefaultCluster.running()
             let node = try Lab.node(of: try Lab.leader())
-            try recycleWAL()
-            try Lab.lab("fault", "full-disk", node)
-            defer { _ = try? Lab.lab("fault", "free-disk", node) }
-            try followStatus(after: "the disk on \(node) is full")
-            #expect(try Lab.node(of: try Lab.leader()) != node)
-            #expect(try status().contains("free up disk space on \(node)"))
-            try Lab.lab("fault", "free-disk", node)
-            try Lab.until("apply succeeds") {
-                try Matriarch.run("apply", try manifest.write(), "--yes").status == 0
+            try DefaultCluster.withWriters(name) {
+                try Lab.lab("fault", "full-disk", node)
+                defer { _ = try? Lab.lab("fault", "free-disk", node) }
+                try cure(node)
+                #expect(try Lab.node(of: try Lab.leader()) != node)
+                #expect(try status().contains("free up disk space on \(node)"))
+                try Lab.lab("fault", "free-disk", node)
+                try Lab.until("apply succeeds") {
+                    try Matriarch.run("apply", try manifest.write(), "--yes").status == 0
+                }
+                try waitUntilHealthy()
             }
-            try waitUntilHealthy()
-            #expect(try DefaultCluster.sql("create table after_full_disk ()").status == 0)
+        }
+
+        @Test("a switchover resumes writes after the leader's disk has filled up")
+        func fullDisk() throws {
+            try recycleWAL()
+            try withFullDisk("a switchover on a full disk") {
+                try followStatus(after: "the disk on \($0) is full")
+            }
+        }
+
+        @Test("Patroni replaces a leader that has no space for its next WAL segment")
+        func crashOnFullDisk() throws {
+            try withFullDisk("a crash on a full disk") { node in
+                let file = try DefaultCluster.running().write()
+                try Lab.until("another member is the leader", within: 180) {
+                    if try Lab.node(of: try Lab.leader()) != node { return true }
+                    _ = try Matriarch.run(
+                        "psql", file, "--", "-c",
+                        "SELECT pg_logical_emit_message(true, 'drill', '')",
+                        "-c", "SELECT pg_switch_wal()")
+                    return false
+                }
+            }
         }
 
         /// It runs last, because the other tests reach the members at their usual addresses.

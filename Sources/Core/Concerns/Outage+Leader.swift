@@ -1,23 +1,21 @@
 /// Why a cluster that has a leader accepts no writes.
 extension Concerns {
     func lacksRoom(_ leader: MemberName) -> Bool {
-        let room = situation.live[leader].flatMap(leastRoom)
-        guard let node = situation.live[leader]?.node,
-            health[leader].activity?.complaint?.holds("No space left") == true
-                && room.map({ $0 < DiskRoom.little }) == true
-                || wasRefused(room, to: leader) || room.map({ $0 < DiskRoom.logFile }) == true
-        else { return false }
+        guard let node = situation.live[leader]?.node, situation.hasFullDisk(leader) else {
+            return false
+        }
         let successors = situation.successors.ready.compactMap { situation.live[$0] }
         let successor = successors.first { member in
             health[leader].serves && member.node != node
-                && leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
+                && situation.leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
         }
         // On a full disk, Postgres often can't say whether its archive works.
+        let hazards = "archive-gap" + (situation.lossByCrash(of: leader) == nil ? "" : ",data-loss")
         return tellOutage(
             code: .leaderDiskFull, "the disk on \(node) is full",
             remedy: successor.map {
                 "switch over to \($0.name) on \($0.node): matriarch switchover --to"
-                    + " \($0.name) --accept archive-gap"
+                    + " \($0.name) --accept \(hazards)"
             }
                 ?? "free up disk space on \(node), or enlarge the disk. Do not delete anything in pg_wal"
                 + promotion(insteadOf: leader))
@@ -45,21 +43,6 @@ extension Concerns {
         }.max { rank($0) < rank($1) }
         return candidate.map { ". To promote a replica instead: matriarch recover --keep \($0)" }
             ?? ""
-    }
-
-    /// Room that was made since ends it. A disk may also lack something else than bytes.
-    private func wasRefused(_ room: ByteCount?, to leader: MemberName) -> Bool {
-        guard let refusal = health[leader].activity?.refusal, refusal.isForRoom else {
-            return false
-        }
-        return refusal.isNow || room.map { $0 < DiskRoom.little } ?? true
-    }
-
-    /// Where its data is, or its log.
-    private func leastRoom(for member: LiveMember) -> ByteCount? {
-        situation.topology.volumes(of: member.name).compactMap {
-            situation.room(for: $0, of: member.name.service, on: member.node)?.free
-        }.min()
     }
 
     func refuses(_ leader: MemberName) -> Bool {

@@ -30,7 +30,8 @@ extension Hazard {
         case .dataLoss:
             (
                 "A step deletes or replaces a volume, a replica's data, a database, a role, a replication"
-                    + " slot, or the cluster's data. A member with older data may also become the leader.",
+                    + " slot, or the cluster's data. A member with older data may also become the leader,"
+                    + " as in a switchover from an asynchronous leader whose disk is full.",
                 "Make sure that the data is no longer needed, or that a backup has it."
             )
         case .outage:

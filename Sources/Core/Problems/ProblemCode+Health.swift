@@ -126,10 +126,15 @@ extension ProblemCode {
             log shows writes that failed for lack of space.
             """,
         remedy: """
-            Switch over to a replica that has free space. Clients can write again within seconds. \
-            Create a backup afterwards, because the WAL archive may have a gap:
+            Switch over to a replica that has free space. Create a backup afterwards, because \
+            the WAL archive may have a gap:
 
                 matriarch switchover cluster.yaml --to postgres-2 --accept archive-gap
+
+            PostgreSQL cannot shut down cleanly on a full disk. With asynchronous replication, the \
+            switchover can therefore lose the last commits, and also requires `--accept data-loss`. \
+            To avoid that, free up disk space first. Do not use `patronictl switchover`, which can \
+            hang in this situation.
 
             Then free up disk space as described under `disk-space-low`. Never delete PostgreSQL's \
             files, especially those in `pg_wal`.

@@ -15,14 +15,17 @@ struct Checkpoint: Action.Task {
     /// One that fails is no reason to stop: whoever takes the member down has it write another.
     func effects(_ facts: Facts) throws -> [Effect] {
         let place = try facts.seen(member)
-        let script = """
-            docker exec -e PGAPPNAME=matriarch -e PGOPTIONS=\(Command.ownNames) \
-            \(try ShellWord.quote(place.container.id)) \
-            timeout -s INT -k 5 \(limit.wholeSeconds - 20) psql -X -q -w \
-            -U postgres -d postgres -c CHECKPOINT || true
-
-            """
+        let container = try ShellWord.quote(place.container.id)
+        let script = "docker exec \(container) sh -c \(ShellWord.quoted(program())) || true\n"
         return [.command(summary, script, limit: limit, on: place.node)]
+    }
+
+    /// The checkpoint, followed by a background process that ends a shutdown that hangs after a crash.
+    func program(interval: Double = 1, polls: Int = 900) -> String {
+        ServerProgram(PackageResources.checkpoint_sh).text(with: [
+            "limit": limit.wholeSeconds - 20, "least_free": DiskRoom.logFile.bytes >> 10,
+            "interval": interval, "polls": polls,
+        ])
     }
 }
 

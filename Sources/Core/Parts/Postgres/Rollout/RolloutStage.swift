@@ -130,6 +130,7 @@ struct RolloutStage: Stage {
         let full =
             situation.successors.roomMissing(for: old) == nil
             ? situation.successors.roomMissing(for: new) : nil
+        let loss = situation.lossByCrash(of: old)
         let name = "switchover:\(new)"
         let choice = ([new] + alternatives).map(\.rawValue).joined(separator: " or ")
         draft.add(
@@ -140,11 +141,13 @@ struct RolloutStage: Stage {
                 + (alternatives.isEmpty
                     ? [] : [.topology("the synchronous standby is promoted: \(choice)")])
                 + (full.map { [.topology("\($0): writes will fail once that disk is full")] }
-                    ?? []),
+                    ?? [])
+                + [loss].compactMap(\.self),
             in: .members,
             while: .handsOver(to: new, isOptional: isOptional, alternatives: alternatives),
             guards: guards,
-            done: .leads(new), hazards: full == nil ? [] : [.outage])
+            done: .leads(new),
+            hazards: Set((full == nil ? [] : [.outage]) + (loss == nil ? [] : [.dataLoss])))
     }
 
     /// A preferred leader gets the lead back, when it is fit for it.
