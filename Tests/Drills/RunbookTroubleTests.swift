@@ -103,6 +103,8 @@ extension LabTests {
             _ = try Lab.sql("create table room (i int); drop table room", host: host)
             try Lab.lab("fault", "free-disk", node)
             try EtcdRecovery.wait(afterFullDiskOn: node)
+            // The former leader retries its replication every five seconds.
+            try Lab.until("all members stream") { try Lab.isHealthy(members: 3) }
             try Matriarch.apply(manifest)
             try isHealthy(page)
         }
