@@ -17,11 +17,10 @@ package struct RollingMaintenance: Sendable {
         }
         if !runner.user.isDryRun {
             // The leader's server comes last, which is too late to learn that its switchover needs consent.
-            if let last = nodes.last, !runner.user.accepted.contains(.unfinished),
-                try await runner.observe(for: .inMaintenance(last)).plan.hazards.contains(
-                    .unfinished)
-            {
-                throw Refusal.hazards([.unfinished])
+            if let last = nodes.last {
+                let missing = try await runner.observe(for: .inMaintenance(last)).plan.hazards
+                    .intersection([.unfinished, .dataLoss]).subtracting(runner.user.accepted)
+                guard missing.isEmpty else { throw Refusal.hazards(missing.sorted()) }
             }
             runner.user.report(
                 .results([
