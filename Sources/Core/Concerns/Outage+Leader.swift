@@ -10,7 +10,9 @@ extension Concerns {
                 && situation.leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
         }
         // On a full disk, Postgres often can't say whether its archive works.
-        let hazards = "archive-gap" + (situation.lossByCrash(of: leader) == nil ? "" : ",data-loss")
+        let hazards =
+            "archive-gap"
+            + (health.hasUnconfirmedCommits(in: situation.desired) ? ",data-loss" : "")
         return tellOutage(
             code: .leaderDiskFull, "the disk on \(node) is full",
             remedy: successor.map {

@@ -15,9 +15,12 @@ extension Run {
                 candidates.contains(from), let leader = topology.member(chosen)
             else { continue }
             states[later].step.switchOver(from: leader)
-            for before in states[later].step.after.compactMap({ index[$0] })
-            where states[before].step.action.task is Checkpoint {
-                states[before].step.action = .task(Checkpoint(member: chosen))
+            for before in states[later].step.after.compactMap({ index[$0] }) {
+                guard var checkpoint = states[before].step.action.task as? Checkpoint else {
+                    continue
+                }
+                checkpoint.member = chosen
+                states[before].step.action = .task(checkpoint)
             }
         }
     }

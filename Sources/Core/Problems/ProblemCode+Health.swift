@@ -131,9 +131,9 @@ extension ProblemCode {
 
                 matriarch switchover cluster.yaml --to postgres-2 --accept archive-gap
 
-            PostgreSQL cannot shut down cleanly on a full disk. With asynchronous replication, the \
-            switchover can therefore lose the last commits, and also requires `--accept data-loss`. \
-            To avoid that, free up disk space first. Do not use `patronictl switchover`, which can \
+            PostgreSQL cannot shut down cleanly on a full disk. Unless every commit waits for a \
+            synchronous standby, the switchover can therefore lose the last commits, and requires \
+            `--accept archive-gap,data-loss`. To avoid that, free up disk space first. Do not use `patronictl switchover`, which can \
             hang in this situation.
 
             Then free up disk space as described under `disk-space-low`. Never delete PostgreSQL's \

@@ -158,7 +158,8 @@ extension Look {
         guard let setting = StrictMode.setting(in: live ?? topology.desired.postgres.configuration)
         else { return nil }
         let name = "a replica confirms commits"
-        if let text = health.foreignConfirmation ?? unconfirmedCommits {
+        if let text = health.foreignConfirmation ?? health.unconfirmedCommits(in: topology.desired)
+        {
             return Promise(
                 code: .checkSynchronousCommit, name, .broken, text,
                 remedy: "see matriarch \(health.foreignConfirmation == nil ? "plan" : "status")")
@@ -170,19 +171,6 @@ extension Look {
             live == nil
                 ? .unreachable("Patroni's configuration could not be read")
                 : leaderStatistics.map { _ in text })
-    }
-
-    /// Why commits return before a standby has them, although the manifest does not exempt their role or database.
-    var unconfirmedCommits: String? {
-        let (desired, activity) = (topology.desired, health.leading?.activity)
-        let exempt = desired.postgres.catalog.asynchronousOwners
-        let override = activity?.overrides?.first {
-            $0.defeatsSynchronousCommit && $0.affectsDeclaredRole(of: desired)
-                && !($0.isDeclared(in: desired) && exempt.contains($0.role ?? $0.database ?? ""))
-        }
-        return override?.text
-            ?? (activity?.waitsForStandby == false
-                ? "synchronous_commit does not wait for a standby" : nil)
     }
 
     /// Patroni's conditions for a promotion are in `Successors`. An election also needs etcd's quorum.

@@ -10,7 +10,7 @@ struct SwitchoverCommand: AsyncParsableCommand {
             or is not allowed to become the leader, the switchover is refused and the reason is \
             shown.
 
-            \(Help.hazards([.outage, .archiveGap, .endSessions, .unfinished]))
+            \(Help.hazards([.outage, .dataLoss, .archiveGap, .endSessions, .unfinished]))
 
             Examples:
 
@@ -163,7 +163,7 @@ struct MaintainCommand: AsyncParsableCommand {
             stopped only when the previous one is healthy again. If a server does not come back, \
             no other server is stopped.
 
-            \(Help.hazards([.outage, .archiveGap, .endSessions, .unfinished]))
+            \(Help.hazards([.outage, .dataLoss, .archiveGap, .endSessions, .unfinished]))
 
             Examples:
 

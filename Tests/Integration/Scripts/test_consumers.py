@@ -4,6 +4,7 @@
 import os
 import pathlib
 import shlex
+import signal
 import socket
 import subprocess
 import sys
@@ -72,8 +73,7 @@ class ConsumerTests(unittest.TestCase):
             silent.connect(f"{self.server.folder}/.s.PGSQL.5432")
             with subprocess.Popen(["sh", ROLLOUT / "end_consumers.sh"], env=self.variables):
                 until(lambda: not pid_file.exists())
-        self.server.run("pg_ctl", "-D", self.data, "-l", self.server.folder + "/log", "-o",
-                        f"-c listen_addresses= -c unix_socket_directories={self.server.folder}", "start")
+        self.start_again()
 
     def test_the_watcher_needs_no_query(self):
         """Under load, the shutdown began before any query had finished, and a switchover hung for minutes."""
@@ -82,8 +82,56 @@ class ConsumerTests(unittest.TestCase):
         until(lambda: "stopping" in pid_file.read_text())
         subprocess.run(["sh", ROLLOUT / "end_consumers.sh"], env=self.variables, check=False)
         until(lambda: not pid_file.exists())
+        self.start_again()
+
+    def start_watcher(self):
+        """Returns the watcher's trace, once it has seen the running server."""
+        watcher = subprocess.Popen(["sh", "-x", ROLLOUT / "end_consumers.sh"], env=self.variables, stderr=subprocess.PIPE, text=True)
+        self.addCleanup(watcher.communicate)
+        self.addCleanup(watcher.kill)
+        next(line for line in watcher.stderr if "sleep 1" in line)
+        return watcher.stderr
+
+    def checkpointer(self):
+        return int(self.server.sql("postgres", "select pid from pg_stat_activity where backend_type = 'checkpointer'"))
+
+    def start_again(self):
         self.server.run("pg_ctl", "-D", self.data, "-l", self.server.folder + "/log", "-o",
                         f"-c listen_addresses= -c unix_socket_directories={self.server.folder}", "start")
+
+    def test_the_watcher_ends_a_shutdown_that_hangs_after_a_crash(self):
+        """A switchover on a full disk left the cluster without a leader."""
+        self.server.sql("postgres", "checkpoint", "insert into film values (1)")
+        trace = self.start_watcher()
+        # Crash recovery reads this file. As a pipe, it holds the recovery until the shutdown has been requested.
+        origins, pid_file = pathlib.Path(self.data, "pg_logical/replorigin_checkpoint"), pathlib.Path(self.data, "postmaster.pid")
+        content = origins.read_bytes()
+        origins.rename(origins.with_suffix(".kept"))
+        os.mkfifo(origins, 0o644)
+        os.kill(self.checkpointer(), signal.SIGKILL)
+        with origins.open("wb") as pipe:
+            origins.with_suffix(".kept").rename(origins)
+            self.server.run("pg_ctl", "-D", self.data, "-W", "stop")
+            until(lambda: "stopping" in pid_file.read_text())
+            pipe.write(content)
+        trace.read()
+        self.assertFalse(pid_file.exists())
+        self.start_again()
+        self.assertEqual(self.server.sql("postgres", "select count(*) from film"), "1")
+
+    def test_the_watcher_leaves_a_slow_shutdown_alone(self):
+        """An immediate shutdown would empty unlogged tables."""
+        self.server.sql("postgres", "create unlogged table cache as select 1")
+        trace, checkpointer = self.start_watcher(), self.checkpointer()
+        os.kill(checkpointer, signal.SIGSTOP)
+        self.server.sql("postgres", "select pg_terminate_backend(pid) from pg_stat_replication")
+        self.server.run("pg_ctl", "-D", self.data, "-W", "stop")
+        for _ in range(4):
+            next(line for line in trace if "hangs_after_crash" in line)
+        os.kill(checkpointer, signal.SIGCONT)
+        trace.read()
+        self.start_again()
+        self.assertEqual(self.server.sql("postgres", "table cache"), "1")
 
 
 if __name__ == "__main__":

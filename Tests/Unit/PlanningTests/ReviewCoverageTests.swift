@@ -21,6 +21,7 @@ struct ReviewCoverageTests {
         "GiveDatabase.isNew": "it changes only the wording",
         "GiveDatabase.settings": "the step's causes list each setting",
         "LoadFirewall.patience": "only tests set it", "Checkpoint.limit": "the step's limit",
+        "Checkpoint.failsIfDiskIsFull": "it can only stop the apply, and follows from --accept",
         "MakeBackup.isWaitedFor": "the step's id",
         "PrepareDatabase.isBeforeImage": "the plan then has a second step, database:NAME:again",
         "SetDataAside.restore": "the plan has that restore as a step",

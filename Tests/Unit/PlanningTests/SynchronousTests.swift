@@ -20,6 +20,24 @@ import Testing
         #expect(try world.look().awaitsSynchronousStandby)
     }
 
+    @Test(
+        "a disk that fills up after planning stops a switchover that could lose commits without consent"
+    )
+    func diskFillsUp() throws {
+        var world = try converged()
+        func stops(accepting accepted: Set<Hazard> = []) throws -> Bool? {
+            try Planner.propose(
+                desired: world.desired, secrets: world.secrets, observed: world.observed,
+                goal: .leader("postgres-2"), options: PlanOptions(accepting: accepted)
+            ).plan.steps.compactMap { $0.action.task as? Checkpoint }.first?.failsIfDiskIsFull
+        }
+        #expect(try stops() == true)
+        #expect(try stops(accepting: [.dataLoss]) == false)
+        try world.see(.object(["postgres-2": .object(["isSyncStandby": .bool(true)])]))
+        world.observed.configuration = .known(.object(["synchronous_mode": .bool(true)]))
+        #expect(try stops() == false)
+    }
+
     @Test("Patroni's own synchronous mode must take the place of Postgres' setting")
     func standbyNames() throws {
         let names = #"{"postgresql": {"parameters": {"synchronous_standby_names": "*"}}}"#

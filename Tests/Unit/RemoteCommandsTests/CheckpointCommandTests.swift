@@ -1,100 +1,51 @@
 @testable import Core
-import Foundation
 import TestProcesses
 import Testing
 
-@Suite("The checkpoint before a shutdown, in the member's container", .ownThreads)
+@Suite("The checkpoint before a shutdown", .ownThreads)
 struct CheckpointCommandTests {
-    private let scratch: Scratch
-
-    init() throws {
-        scratch = try Scratch()
-        try scratch.program("psql")
-    }
-
-    /// A process that starts a child for each line of its input, with that line as the title. An empty line ends
-    /// its children, as a crash does.
-    private func postmaster() throws -> Running {
-        let text = """
-            cd '\(scratch.path)'
-            trap 'kill $(jobs -p); exit 0' TERM
-            trap 'kill $(jobs -p); exit 3' QUIT
-            printf '%s\\nready   \\n' $$ > postmaster.pid
-            echo started
-            while IFS= read -r title; do
-                case $title in
-                    '') kill $(jobs -p); wait ;;
-                    stopping) printf '%s\\nstopping\\n' $$ > postmaster.pid ;;
-                    mark-*) touch "$title" ;;
-                    *)
-                        (exec -a "postgres: crm: $title" sleep 600 > /dev/null 2>&1) &
-                        until grep -qa "^postgres: " /proc/$!/cmdline; do :; done ;;
-                esac
-            done
-            kill $(jobs -p)
-            """
-        let process = try Shell(arguments: ["/usr/bin/env", "--default-signal=QUIT", "bash"])
-            .start(Script(text, limit: .seconds(60)))
-        try #require(process.firstOutput() == "started\n")
-        try tell(process, ["checkpointer ", "walsender standby"])
-        return process
-    }
-
-    private func tell(_ postmaster: Running, _ lines: [String]) throws {
-        let mark = "mark-\(UUID())"
-        postmaster.say(Data((lines + [mark, ""]).joined(separator: "\n").utf8))
-        try until("the postmaster has read its input") { try scratch.names().contains(mark) }
-    }
-
-    /// - Parameter last: `wait` makes the command last as long as its background process.
-    private func start(in shell: Shell, freeKiB: Int = 1 << 20, polls: Int, last: String = "wait")
-        throws -> Running
-    {
+    /// - Parameters:
+    ///   - freeKiB: on the disk for WAL.
+    ///   - inodes: the total, used and free inodes of that disk.
+    private func run(
+        freeKiB: Int = 16_384, inodes: String = "99 9 90", failsIfDiskIsFull: Bool,
+        in shell: Shell
+    ) throws -> (answer: Shell.Answer, ranCheckpoint: Bool) {
+        let scratch = try Scratch()
+        try scratch.program("docker", "shift 2; PGDATA=/data exec \"$@\"")
+        try scratch.program("psql", "touch '\(scratch.path)/checkpoint'; exit 2")
         try scratch.program(
             "df",
-            "printf 'Filesystem Size Used Available\\ndata 9 9 1048576\\nwal 9 9 \(freeKiB)\\n'")
-        let program = Checkpoint(member: "postgres-1").program(interval: 0, polls: polls)
-        let text = "PGDATA='\(scratch.path)'\n\(program)echo watching; \(last)\n"
-        let process = try shell.start(Script(text, limit: .seconds(60)), path: scratch.path)
-        try #require(process.firstOutput() == "watching\n")
-        return process
+            """
+            echo Filesystem Size Used Available; echo data 99999 9 99990
+            if [ "$2" = -i ]; then echo wal \(inodes); else echo wal 99999 9 \(freeKiB); fi
+            """)
+        let text = try Checkpoint(member: "postgres-1", failsIfDiskIsFull: failsIfDiskIsFull)
+            .script(in: "4f1c")
+        let answer = try shell.run(
+            Script(preluded: text, limit: .seconds(60)), path: scratch.path)
+        return (answer, try scratch.names().contains("checkpoint"))
     }
 
-    @Test("it is skipped on a full disk, where it would crash the server", arguments: [0, 16_384])
-    func fullDisk(freeKiB: Int) throws {
-        let server = try postmaster()
-        defer { server.end() }
-        let command = try start(in: try #require(Shell.all.first), freeKiB: freeKiB, polls: 0)
-        #expect(command.wait().status == 0)
-        #expect(try scratch.calls().contains { $0.hasSuffix("-c CHECKPOINT") } == (freeKiB > 0))
-    }
-
-    @Test("a shutdown that hangs after a crash is made immediate", arguments: Shell.different)
-    func hang(shell: Shell) throws {
-        let server = try postmaster()
-        defer { server.end() }
-        #expect(try start(in: shell, polls: 5000, last: "exit").wait().status == 0)
-        server.say(Data("\ncheckpointer \nstopping\n".utf8))
-        try until("the postmaster has ended") { !server.isRunning }
-        #expect(server.wait().status == 3)
+    @Test("a checkpoint that fails does not stop the apply", arguments: Shell.different)
+    func enoughSpace(shell: Shell) throws {
+        for inodes in ["99 9 90", "0 0 0", "- - -"] {
+            let result = try run(inodes: inodes, failsIfDiskIsFull: true, in: shell)
+            #expect(result.answer.status == 0 && result.ranCheckpoint, "\(inodes)")
+        }
     }
 
     @Test(
-        "any other state is left alone",
-        arguments: [
-            // A clean shutdown, crash recovery, and shutdowns after a recovery that still send or archive WAL.
-            ["stopping"], ["", "checkpointer "], ["", "archiver ", "stopping"],
-            ["", "walsender standby", "checkpointer ", "stopping"],
-            ["", "archiver ", "checkpointer ", "stopping"],
-        ])
-    func otherStates(lines: [String]) throws {
-        let server = try postmaster()
-        // The first pause of the background process lasts until the state has been set.
-        try scratch.program(
-            "sleep", "until [ -e '\(scratch.path)/mark-set' ]; do /bin/sleep 0.01; done")
-        let command = try start(in: try #require(Shell.all.first), polls: 4)
-        try tell(server, lines + ["mark-set"])
-        command.wait()
-        #expect(server.end().status == 0)
+        "a full disk gets no checkpoint, and stops a switchover that could lose commits without consent",
+        arguments: Shell.different, [false, true])
+    func fullDisk(shell: Shell, fails: Bool) throws {
+        for result in [
+            try run(freeKiB: 16_383, failsIfDiskIsFull: fails, in: shell),
+            try run(inodes: "99 99 0", failsIfDiskIsFull: fails, in: shell),
+        ] {
+            #expect(!result.ranCheckpoint)
+            #expect((result.answer.status != 0) == fails)
+            #expect(result.answer.errors.contains("--accept data-loss") == fails)
+        }
     }
 }

@@ -98,9 +98,8 @@ struct FailoverTestPlan: Equatable, Sendable {
 
     /// Whether some commits of applications return before a replica has them.
     static func mayLoseCommits(_ look: Look) -> Bool {
-        Rules.synchronousStandbys(look.observed.configuration?.value) == 0
-            || look.leaderStatistics.value == nil || look.unconfirmedCommits != nil
-            || !look.topology.desired.postgres.catalog.asynchronousOwners.isEmpty
+        look.leaderStatistics.value == nil
+            || look.health.hasUnconfirmedCommits(in: look.topology.desired)
     }
 
     var lines: [String] {

@@ -18,7 +18,7 @@ extension Look {
                 "the most recent commits, because replication is asynchronous. To prevent that, set postgres.synchronous: true"
         } else if let reason = leaderStatistics.reason {
             return Promise(code: .checkFailoverLoss, name, .unknown, reason)
-        } else if let reason = unconfirmedCommits {
+        } else if let reason = health.unconfirmedCommits(in: topology.desired) {
             text = "the most recent commits, because \(reason)"
         } else if !standbys.isEmpty {
             text =

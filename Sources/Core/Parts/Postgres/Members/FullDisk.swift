@@ -18,13 +18,4 @@ extension Situation {
             room(for: $0, of: member.name.service, on: member.node)?.free
         }.min()
     }
-
-    /// Why a switchover can lose commits: PostgreSQL cannot shut down cleanly on a full disk. `nil` if it loses none.
-    func lossByCrash(of leader: MemberName) -> Cause? {
-        guard hasFullDisk(leader), Rules.synchronousStandbys(observed.configuration?.value) == 0
-        else { return nil }
-        return .topology(
-            "\(leader) cannot shut down cleanly on its full disk, so commits that no replica has"
-                + " received by then are lost")
-    }
 }

@@ -4,6 +4,8 @@ struct Checkpoint: Action.Task {
     static let limit = Duration.seconds(3600)
     var member: MemberName
     var limit = Self.limit
+    /// S6: the disk can fill up after planning, and the following switchover would then lose commits without consent.
+    var failsIfDiskIsFull = false
     private var summary: String { "run a checkpoint on \(member)" }
 
     var json: JSONValue { .term("database", verb: "checkpoint", member: member) }
@@ -15,17 +17,24 @@ struct Checkpoint: Action.Task {
     /// One that fails is no reason to stop: whoever takes the member down has it write another.
     func effects(_ facts: Facts) throws -> [Effect] {
         let place = try facts.seen(member)
-        let container = try ShellWord.quote(place.container.id)
-        let script = "docker exec \(container) sh -c \(ShellWord.quoted(program())) || true\n"
-        return [.command(summary, script, limit: limit, on: place.node)]
+        return [.command(summary, try script(in: place.container.id), limit: limit, on: place.node)]
     }
 
-    /// The checkpoint, followed by a background process that ends a shutdown that hangs after a crash.
-    func program(interval: Double = 1, polls: Int = 900) -> String {
-        ServerProgram(PackageResources.checkpoint_sh).text(with: [
+    func script(in container: String) throws -> String {
+        let fullStatus = 75
+        let program = ServerProgram(PackageResources.checkpoint_sh).text(with: [
             "limit": limit.wholeSeconds - 20, "least_free": DiskRoom.logFile.bytes >> 10,
-            "interval": interval, "polls": polls,
+            "full_status": failsIfDiskIsFull ? fullStatus : 0,
         ])
+        let refusal =
+            "the disk of \(member) is full, so a switchover can lose commits; free up disk space, or"
+            + " repeat the command with --accept data-loss"
+        return """
+            status=0
+            docker exec \(try ShellWord.quote(container)) sh -c \(ShellWord.quoted(program)) || status=$?
+            if [ $status = \(fullStatus) ]; then echo \(try ShellWord.quote(refusal)) >&2; exit 1; fi
+
+            """
     }
 }
 

@@ -7,7 +7,8 @@ enum LogicalConsumers {
     static let hook = String(decoding: PackageResources.before_stop_txt.dropLast(), as: UTF8.self)
 
     /// Shell code for a step that stops the leader soon. It covers a slow server, on which the hook gives up, containers
-    /// without the hook, and an upgrade, which stops PostgreSQL without Patroni. It also ends silent connections.
+    /// without the hook, and an upgrade, which stops PostgreSQL without Patroni. It also ends silent connections,
+    /// and a shutdown that hangs after a crash.
     static func watching(in container: String) throws(UnquotableText) -> String {
         "timeout 20 docker exec -d -u postgres \(try ShellWord.quote(container)) sh -c \(watcher) < /dev/null > /dev/null 2>&1 || :\n"
     }

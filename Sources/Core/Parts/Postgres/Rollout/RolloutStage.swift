@@ -119,10 +119,23 @@ struct RolloutStage: Stage {
         isOptional: Bool = false
     ) {
         ReloadStage(draft).refuseToLose(new)
+        // An earlier step may have turned synchronous mode off.
+        let crashLosesCommits =
+            situation.health.hasUnconfirmedCommits(in: situation.desired)
+            || synchronousStandbys == 0
+        let loss: Cause? =
+            crashLosesCommits && situation.hasFullDisk(old)
+            ? .topology(
+                "\(old) cannot shut down cleanly on its full disk, so commits that no replica has"
+                    + " received by then are lost") : nil
+        let checkpoint = Checkpoint(
+            member: old,
+            failsIfDiskIsFull: crashLosesCommits && loss == nil
+                && !situation.accepted.contains(.dataLoss))
         // Patroni has one written before it stops the leader. That may take long, and what the guards
         // saw before it counts for nothing after it.
         draft.add(
-            "checkpoint:\(old)", .task(Checkpoint(member: old)),
+            "checkpoint:\(old)", .task(checkpoint),
             because: [.topology("a checkpoint on \(old) shortens the switchover")], in: .members,
             after: draft.beforeNextMember + draft.reloads, done: .commandSucceeded,
             limit: Checkpoint.limit)
@@ -130,7 +143,6 @@ struct RolloutStage: Stage {
         let full =
             situation.successors.roomMissing(for: old) == nil
             ? situation.successors.roomMissing(for: new) : nil
-        let loss = situation.lossByCrash(of: old)
         let name = "switchover:\(new)"
         let choice = ([new] + alternatives).map(\.rawValue).joined(separator: " or ")
         draft.add(
