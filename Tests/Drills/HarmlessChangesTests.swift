@@ -12,7 +12,7 @@ extension LabTests {
             "max_connections: 100": "max_connections: 100, max_slot_wal_keep_size: 1GB",
             "connectionLimit: 10, reads: [crm]": "connectionLimit: 20, writes: [crm]",
             "  synchronous: true\n": "  synchronous: true\n  resources: { memory: 1GiB }\n",
-            "pooler:\n": "pooler:\n  poolSize: 10\n",
+            "pooler:\n": "pooler:\n  poolSize: 5\n",
         ]
 
         private static let batches: [Edits] = [
@@ -24,19 +24,19 @@ extension LabTests {
                 "connectionLimit: 20": "connectionLimit: 40",
                 "[citext] }": "[citext, hstore] }\n    wiki: {}",
                 "  roles:\n": "  roles:\n    staff: {}\n",
-                "poolSize: 10": "poolSize: 12\n  settings: { server_idle_timeout: 300 }",
+                "poolSize: 5": "poolSize: 6\n  settings: { server_idle_timeout: 300 }",
                 "haproxy:\n": "haproxy:\n  maxConnections: 1500\n",
             ],
             [
                 "names: [db.lab.example]":
-                    "names: [db.lab.example, pg.lab.example], lifetime: 30 days",
+                    "names: [db.lab.example, pg.lab.example], lifetime: 1 year",
                 "kind: Cluster\n": "kind: Cluster\ndnsName: all.lab.example\n",
                 "backups:\n":
                     "backups:\n  retention: 30 days\n  rpo: 30s\n  incrementals: 3\n  source: replica\n  limits: { bandwidth: 50MiB }\n",
                 "synchronous: true": "synchronous: { mode: quorum }",
             ],
             [
-                "replicas: 2": "replicas: 3", "etcd:\n": "etcd:\n  environment: { TZ: UTC }\n",
+                "etcd:\n": "etcd:\n  environment: { TZ: UTC }\n",
                 "nodes: [node-1, node-2]": "nodes: [node-1, node-2, node-3]",
                 "connectionLimit: 40": "connectionLimit: 60",
             ],
