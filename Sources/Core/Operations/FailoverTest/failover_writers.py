@@ -73,15 +73,16 @@ class Writer:
             if rows:
                 self.commits.append(Commit(number, sent, time.monotonic(), rows[0][0]))
                 self.error = None
-            elif "authentication failed" in (self.error or ""):
-                # The test was interrupted, and its password has expired or was replaced.
+            elif self.error and "authentication failed" in self.error and "cached error" not in self.error:
+                # The test was interrupted, and its password has expired or was replaced. PgBouncer's cached error is
+                # about another client's login, such as that of an interrupted test's writer.
                 return
 
     def summary(self) -> "dict[str, Any]":
         times = [commit.confirmed for commit in self.commits]
         return {
             "confirmed": len(times),
-            "pause": max((after - before for before, after in zip(times[:-1], times[1:], strict=True)), default=0),
+            "pause": max((times[index] - times[index - 1] for index in range(1, len(times))), default=0),
             "hasResumed": len({commit.server for commit in self.commits}) > 1,
             "error": self.error,
         }
