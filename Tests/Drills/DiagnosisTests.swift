@@ -73,24 +73,6 @@ extension LabTests {
             try waitUntilHealthy()
         }
 
-        /// Without recycled segments, the leader crashes at its next WAL switch, and a failover races with `status`.
-        private func recycleWAL() throws {
-            let segment = [
-                "SELECT pg_logical_emit_message(true, 'drill', '')", "SELECT pg_switch_wal()",
-            ]
-            let spare =
-                "SELECT count(*) >= 3 FROM pg_ls_waldir()"
-                + " WHERE length(name) = 24 AND name > pg_walfile_name(pg_current_wal_lsn())"
-            let statements =
-                repeatElement(segment, count: 6).flatMap { $0 } + ["CHECKPOINT", spare]
-            try Lab.until("the leader has spare WAL segments") {
-                try Matriarch.start(
-                    ["psql", try DefaultCluster.running().write(), "--", "-At"]
-                        + statements.map { "--command=\($0)" }
-                ).wait().output.hasSuffix("t\n")
-            }
-        }
-
         /// Fills the leader's disk, and expects that `cure` makes another member the leader without losing a row.
         private func withFullDisk(_ name: String, cure: (String) throws -> Void) throws {
             let manifest = try DefaultCluster.running()
@@ -111,7 +93,7 @@ extension LabTests {
 
         @Test("a switchover resumes writes after the leader's disk has filled up")
         func fullDisk() throws {
-            try recycleWAL()
+            try DefaultCluster.running().recycleWAL()
             try withFullDisk("a switchover on a full disk") {
                 try followStatus(after: "the disk on \($0) is full")
             }

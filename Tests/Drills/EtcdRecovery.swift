@@ -11,7 +11,7 @@ enum EtcdRecovery {
     static func wait(afterFullDiskOn fullServer: String? = nil) throws {
         try Lab.until("every etcd member is healthy, or was stopped by a full disk") {
             try Staging.servers.allSatisfy { server in
-                try isHealthy(on: server) || (server == fullServer && isOutOfSpace(on: server))
+                try isHealthy(on: server) || (server == fullServer && hasExited(on: server))
             }
         }
     }
@@ -22,10 +22,11 @@ enum EtcdRecovery {
     }
 
     /// `docker ps` may still list the container as running, because Docker could not save its state.
-    private static func isOutOfSpace(on server: String) throws -> Bool {
+    /// The error of a failed restart does not always name the disk.
+    private static func hasExited(on server: String) throws -> Bool {
         let container = try Lab.container("etcd-\(server.suffix(1))", on: server)
         let state = try Lab.ssh(
-            server, "docker inspect --format '{{.State.Status}}: {{.State.Error}}' \(container)")
-        return state.hasPrefix("exited:") && state.contains("no space left on device")
+            server, "docker inspect --format '{{.State.Status}}' \(container)")
+        return state.hasPrefix("exited")
     }
 }

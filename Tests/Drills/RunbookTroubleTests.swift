@@ -87,6 +87,7 @@ extension LabTests {
             let manifest = try Manifest.deployed()
             let page = try Page("runbook", "operations", "recover", "problems", for: manifest)
             let node = try Lab.node(of: try Lab.leader())
+            try manifest.recycleWAL()
             try Lab.lab("fault", "full-disk", node)
             defer { _ = try? Lab.lab("fault", "free-disk", node) }
             try see("leader-disk-full", on: page, within: 60)
