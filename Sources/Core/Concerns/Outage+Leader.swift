@@ -5,8 +5,11 @@ extension Concerns {
             return false
         }
         let successors = situation.successors.ready.compactMap { situation.live[$0] }
+        // Another image is first checked in a new container on the leader's server, which needs disk space.
+        let image = situation.container(of: leader).map(Collation.Order.init)
         let successor = successors.first { member in
             health[leader].serves && member.node != node
+                && situation.container(of: member.name).map(Collation.Order.init) == image
                 && situation.leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
         }
         // On a full disk, Postgres often can't say whether its archive works.

@@ -134,7 +134,8 @@ extension ProblemCode {
             PostgreSQL cannot shut down cleanly on a full disk. Unless every commit waits for a \
             synchronous standby, the switchover can therefore lose the last commits, and requires \
             `--accept archive-gap,data-loss`. To avoid that, free up disk space first. Do not use `patronictl switchover`, which can \
-            hang in this situation.
+            hang in this situation. In the middle of a rolling update, you must free up disk space \
+            first, because the replica's new image is checked on the leader's server.
 
             Then free up disk space as described under `disk-space-low`. Never delete PostgreSQL's \
             files, especially those in `pg_wal`.

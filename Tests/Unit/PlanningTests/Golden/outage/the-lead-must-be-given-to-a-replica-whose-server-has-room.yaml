@@ -34,3 +34,11 @@ seen: { node-3: { freeSpace: 0 } }
 only: [next]
 status: |
   next        free up disk space on node-1, or enlarge the disk. Do not delete anything in pg_wal
+---
+# The switchover would begin with a check of that image, which failed on the full disk.
+seen:
+  node-3: { freeSpace: 14GiB }
+  postgres-3: { container: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
+only: [next]
+status: |
+  next        free up disk space on node-1, or enlarge the disk. Do not delete anything in pg_wal
