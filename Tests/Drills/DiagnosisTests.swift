@@ -89,6 +89,7 @@ extension LabTests {
                 }
                 try waitUntilHealthy()
             }
+            #expect(try DefaultCluster.sql("create table \"\(name)\" ()").status == 0)
         }
 
         @Test("a switchover resumes writes after the leader's disk has filled up")
