@@ -131,14 +131,14 @@ extension ProblemCode {
 
                 matriarch switchover cluster.yaml --to postgres-2 --accept archive-gap
 
-            PostgreSQL cannot shut down cleanly on a full disk. Unless every commit waits for a \
-            synchronous standby, the switchover can therefore lose the last commits, and requires \
-            `--accept archive-gap,data-loss`. To avoid that, free up disk space first. Do not use `patronictl switchover`, which can \
-            hang in this situation. In the middle of a rolling update, you must free up disk space \
-            first, because the replica's new image is checked on the leader's server.
-
             Then free up disk space as described under `disk-space-low`. Never delete PostgreSQL's \
             files, especially those in `pg_wal`.
+
+            PostgreSQL cannot shut down cleanly on a full disk. Unless every commit waits for a \
+            synchronous standby, the switchover can lose the last commits, and also requires \
+            `--accept data-loss`. To avoid that, free up disk space first. You must also do so in \
+            the middle of a rolling update, because the replica's new image is checked on the \
+            leader's server. Do not use `patronictl switchover`, which can hang on a full disk.
             """)
 
     static let transactionIdsExhausted = Self(

@@ -2,7 +2,12 @@
 extension ClusterHealth {
     /// Whether the replication mode, the manifest or a setting made in SQL allows such commits.
     func hasUnconfirmedCommits(in desired: Desired) -> Bool {
-        Rules.synchronousStandbys(observed.configuration?.value) == 0
+        // A leader with a full disk may answer no query, so the declared value counts too.
+        let name = "synchronous_commit"
+        let declared = SettingOverride(
+            name: name, value: desired.postgres.parameter(name)?.plainText)
+        return Rules.synchronousStandbys(observed.configuration?.value) == 0
+            || declared.defeatsSynchronousCommit
             || unconfirmedCommits(in: desired) != nil
             || !desired.postgres.catalog.asynchronousOwners.isEmpty
     }

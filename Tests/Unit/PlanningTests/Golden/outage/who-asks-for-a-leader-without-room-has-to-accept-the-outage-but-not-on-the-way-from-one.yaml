@@ -43,3 +43,18 @@ plan: |
   impact: reduced protection: a confirmed commit may exist on only 1 server instead of 2
   impact: data lost: data is deleted or replaced
   alarm: writes are failing because the disk on node-1 is full
+---
+# Only the manifest shows that commits do not wait.
+applied:
+  postgres:
+    synchronous: true
+    configuration: { postgresql: { parameters: { synchronous_commit: off } } }
+seen:
+  node-1: { freeSpace: 0, diskSize: 15GiB }
+  postgres-3: { isSyncStandby: true }
+command: switchover --to postgres-3
+plan: |
+  [] -> #1 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
+  [1] -> #2 switchover:postgres-3, writePause, hazard data-loss, postgres-3 becomes the leader; postgres-1 cannot shut down cleanly on its full disk, so commits that no replica has received by then are lost
+  impact: data lost: data is deleted or replaced
+  alarm: writes are failing because the disk on node-1 is full
