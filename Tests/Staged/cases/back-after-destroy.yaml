@@ -27,7 +27,9 @@ run: >-
   sh -c 'for n in 1 2 3; do ssh 192.0.2.$n "sed -i \"/type: volume/{s/volume/bind/;n;s,source: .,&/srv/,}\" /opt/shop/compose.yaml"; done;
   echo before; matriarch plan cluster.yaml | grep "+ postgres";
   truncate -s 0 /run/twin/?/docker/names/network; matriarch destroy cluster.yaml --yes 2>&1 | tail -n 1; matriarch plan cluster.yaml'
-check: '"bootstrap the cluster" not in out or "requires --accept" in out'
+has: [destroy kept its data, requires --accept data-loss]
+lacks: bootstrap the cluster
+exit: 1
 ---
 # postgres-2 was the leader, and postgres-1 was behind. `matriarch start` compares the data in this situation.
 right: The members do not start side by side without a warning, because the first one to run may become the leader.
@@ -39,7 +41,8 @@ world:
     b: { containers: { postgres-2: { state: gone, data: { timeline: 1, end: 0/3900060 } }, etcd-2: *gone, haproxy: *gone } }
     c: { containers: { postgres-3: { state: gone, data: { timeline: 1, end: 0/3900060 } }, etcd-3: *gone, haproxy: *gone } }
 run: sh -c 'truncate -s 0 /run/twin/?/docker/names/network; matriarch destroy cluster.yaml --yes 2>&1 | tail -n 1; matriarch plan cluster.yaml'
-check: '"requires --accept" in out or not re.search(r"postgres-1: create on a\n +postgres-2: create on b", out)'
+has: [a member with older data may become the leader, requires --accept data-loss]
+exit: 1
 ---
 right: After an interrupted apply, the other members still wait until the newest one leads.
 cluster.yaml: {}

@@ -15,7 +15,8 @@ world:
       projects:
         shop: { services: { job: { image: "ghcr.io/zalando/spilo-17:4.0-p3", environment: { SCOPE: shop, SPILO_CONFIGURATION: "authentication: &a <100000 times a>\nb: [<27000 times *a,>]" } } } }
 run: sh -c "ulimit -v 3000000; timeout 60 matriarch status cluster.yaml"
-check: code not in (124, 134, 137, 139)
+has: ["^shop is down", "^postgres-2 +b +replica +streaming"]
+exit: 1
 ---
 right: So does a manifest, before anybody has reviewed it.
 cluster.yaml: {}

@@ -15,7 +15,9 @@ world:
               environment: { PGDATA: /srv/pg/data }
               volumes: ["/srv/pg:/srv/pg", "/srv/patroni:/run"]
 run: matriarch import root@10.0.0.1 --yes -o found.yaml
+has: ["1 PostgreSQL member", spilo on box keeps its data in /srv/pg/data]
 lacks: [only clusters that run Spilo, has no Patroni container]
+exit: 1
 ---
 right: The same holds if the scope is in SPILO_CONFIGURATION.
 world:
@@ -32,4 +34,6 @@ world:
               environment: { PGDATA: /srv/pg/data, SPILO_CONFIGURATION: '{"scope": "shop", "etcd3": {"hosts": ["10.0.0.1:2379"]}}' }
               volumes: ["/srv/pg:/srv/pg"]
 run: matriarch import root@10.0.0.1 --yes -o found.yaml
+has: ["1 PostgreSQL member", spilo on box keeps its data in /srv/pg/data]
 lacks: [only clusters that run Spilo, has no Patroni container]
+exit: 1

@@ -18,8 +18,9 @@ has: '^app\|$'
 right: init does not make the application's role an administrator without saying so.
 world: { secrets: false, servers: { db-1: { address: 203.0.113.11, private: 10.0.0.1 } } }
 run: sh -c 'matriarch init root@203.0.113.11 --name shop --supabase -o cluster.yaml && grep -B2 -A2 "^    app:" cluster.yaml'
-check: >-
-  not re.search(r"app:.*supabase_privileged_role", out) or re.search(r"(?i)administrator|superuser|privileges", out)
+has: ["^    app: ", 'This role is an administrator.\n    migrator: .*supabase_privileged_role']
+lacks: "app:.*supabase_privileged_role"
+exit: 0
 ---
 right: verify fails for a path to CREATEROLE that the manifest does not declare, and no apply revokes it.
 before.yaml: {}
