@@ -51,6 +51,72 @@ extension LabTests {
             }
         }
 
+        /// A rolling update used to delete such a tablespace on every member, and to exit with 0.
+        @Test("a tablespace outside the mounts must block an update until it has been moved")
+        func tablespace() throws {
+            let manifest = try Manifest.deployed()
+            let directory = "/home/postgres/cold"
+            let hosts = ["node-1", "node-2", "node-3"].compactMap { Lab.addresses[$0] }
+            func sql(_ statements: String...) throws {
+                for text in statements { _ = try Lab.sql(text, host: hosts[0]) }
+            }
+            func expectRows() throws {
+                try Lab.until("every member has the rows") {
+                    try hosts.allSatisfy {
+                        try Lab.sql("select count(*) from invoices", host: $0, port: 5433) == "1000"
+                    }
+                }
+            }
+            func createTablespace() throws {
+                for node in ["node-1", "node-2", "node-3"] {
+                    _ = try Lab.ssh(
+                        node,
+                        "docker exec $(docker ps -qf name=postgres-) install -d -o postgres \(directory)"
+                    )
+                }
+                try sql(
+                    "create tablespace cold location '\(directory)'",
+                    "create table invoices tablespace cold as select generate_series(1, 1000) id")
+                try expectRows()
+            }
+            func expectRefusal(of edited: Manifest, _ reason: String) throws {
+                let before = try Lab.allStarts()
+                let outcome = try Matriarch.run(
+                    "apply", try edited.write(), "--yes", "--accept", "data-loss,detach-data")
+                #expect(outcome.status == 3, "\(outcome.text)")
+                let text = outcome.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+                #expect(text.contains("the tablespace cold in \(directory) \(reason)"), "\(text)")
+                #expect(try Lab.allStarts() == before)
+            }
+            func followRemedy() throws {
+                try sql(
+                    "alter table all in tablespace cold set tablespace pg_default",
+                    "drop tablespace cold")
+                try Lab.until("every member has dropped the tablespace") {
+                    try hosts.allSatisfy {
+                        try Lab.sql("select count(*) from pg_tablespace", host: $0, port: 5433)
+                            == "2"
+                    }
+                }
+            }
+            let edited = try manifest.replacing(
+                "  replicas: 2\n", "  replicas: 2\n  volumes: [\"cold:\(directory)\"]\n")
+
+            try createTablespace()
+            try expectRefusal(of: edited, "is not in a volume")
+            try followRemedy()
+            try Matriarch.apply(edited)
+            try expectRows()
+
+            try sql("drop table invoices")
+            try createTablespace()
+            try expectRefusal(of: manifest, "is in the mount cold:\(directory)")
+            try followRemedy()
+            try Matriarch.apply(manifest, "--accept", "detach-data")
+            try expectRows()
+            try sql("drop table invoices")
+        }
+
         @Test("clients must see the certificate that the manifest brings")
         func certificate() throws {
             let manifest = try Manifest.deployed()

@@ -62,6 +62,6 @@ extension ObservedContainer {
                 && ($0.target == Spilo.paths.home || $0.target.hasPrefix("\(Spilo.paths.home)/"))
         } || ports.contains { $0.container == 8008 }
             || command == nil && image.isOfPatroni && environment[Spilo.variables.data] != nil
-                && !hasDataInside(.postgres(""))
+                && lastingMount(holding: postgresDirectory) != nil
     }
 }

@@ -25,6 +25,10 @@ package struct ObservedContainer: Equatable, Sendable, Codable {
     package var ports: [PortMapping] = []
     /// Named volumes without the project's prefix; bind sources as docker shows them (absolute).
     package var mounts: [VolumeMount] = []
+    /// The targets of tmpfs mounts and anonymous volumes, which `mounts` omits; `nil` if there are none.
+    package var temporaryMounts: [String]?
+    /// Where the container itself reports its data. Read it through `inventory(as:)`.
+    package var dataPlaces = Reading<[DataPlace]>.missing
     /// Without the image's, compose's and `matriarch.cluster`, which is `managedBy`.
     package var labels: [String: String] = [:]
     /// In saved observations, which have no texts to tell it from: whether Patroni asks for a password

@@ -76,7 +76,7 @@ package struct PlanningSession: Sendable {
         if !questions.isEmpty {
             let told = await readings(first.topology).refresh(observed, questions)
             (closer.activity, closer.digests) = (told.activity, told.digests)
-            closer.dataCopies = told.dataCopies
+            (closer.dataCopies, closer.nodes) = (told.dataCopies, told.nodes)
         }
         if !known.isEmpty {
             closer.digests = known.merging(closer.digests ?? [:]) { $0.merging($1) { $1 } }

@@ -132,6 +132,7 @@ extension Observed {
                 activity = fresh.activity
                 (replaying, replayRates) = (fresh.replaying, fresh.replayRates)
             case .node(let node): nodes[node] = fresh.nodes[node]
+            case .dataPlaces(let address): nodes[address.node] = fresh.nodes[address.node]
             case .etcd: etcd = fresh.etcd
             case .history, .terms: history = fresh.history
             case .applies: applies = fresh.applies

@@ -1,5 +1,15 @@
 /// What runs, and no manifest can say.
 extension ManifestDraft {
+    /// Warns of data that a container keeps outside its volumes.
+    mutating func noteStrayData(of place: Place, as role: ContainerRole, at keys: [String]) {
+        let strays = place.container.strayData(as: role)
+        guard let first = strays.first else { return }
+        let what =
+            first.place.kind == .data
+            ? "the data of \(place.address) is not in a volume" : "\(place.address): \(strays.text)"
+        note("\(what): recreating the container deletes the data", at: keys)
+    }
+
     /// What a plan would take for members of Postgres, and is none.
     func falseMembers(in desired: Desired) -> [String] {
         others.values.joined().filter { desired.isMember($0.container, isKnown: false) }

@@ -15,6 +15,7 @@ extension Observer {
     func batch(_ parts: Set<ReadingNeed>, on node: NodeName) -> InspectionBatch {
         var programs = componentInspections(parts, on: node).map(\.value.program)
             .sorted { $0.name < $1.name }
+        programs.append(DataPlace.inspection.program)
         if parts.contains(.applies), let applies { programs.append(applies.program) }
         if parts.contains(.activity) || parts.contains(.vitals) {
             programs.append(PostgresActivity.inspection(scope(of: parts)).program)

@@ -86,6 +86,7 @@ package struct Observer: ReadingSource {
             let reached = desired.nodes.map(\.name).filter { result.nodes[$0]?.value != nil }
             result.remnants = await nodes.ask(reached) { Remnants.question(on: $0, of: desired) }
         }
+        await readDataPlaces(parts, &result.nodes, batches)
         result.dataCopies = await readDataCopies(parts)
         let servers = result.nodes
         let results = batches

@@ -23,7 +23,7 @@ extension Desired {
         }
         for member in etcd.members {
             add(member.name.service, called: member.composeService, on: member.node) {
-                if case .at(let source) = DataPlace.ofEtcd($0) { source } else { nil }
+                DataPlace.etcdMount(of: $0)?.source
             }
         }
         for (name, node) in homes {

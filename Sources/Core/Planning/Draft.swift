@@ -119,7 +119,8 @@ package final class Draft {
         var (guards, hazards, disruption) = (guards, hazards, disruption)
         var after = after ?? phase.map(end(before:)) ?? []
         if let same = sight(of: action), !guards.contains(same) { guards.insert(same, at: 0) }
-        if case .postgres(let member) = action.traits(in: topology).takesDown {
+        let traits = action.traits(in: topology)
+        if case .postgres(let member) = traits.takesDown {
             after += reloads
             guards += takedown.guards(member, topology.desired.rollout.maxLag)
                 .filter { !guards.contains($0) }
@@ -132,6 +133,10 @@ package final class Draft {
         if case .patroni(.reinitialize(let member)) = action {
             guards.append(.canCopyLeader(member))
         }
+        let protection = protectData(from: traits)
+        guards += protection.guards
+        let causes = causes + (protection.loss.map { [.topology($0)] } ?? [])
+        if protection.loss != nil { disruption = .dataLoss }
         switch phase {
         case .preparation: prepared.append(id)
         case .creation: created.append(id)

@@ -57,6 +57,10 @@ extension Look {
             questions.insert(.activityOf(leader))
         }
         if withCosts { questions.formUnion(dataQuestions) }
+        for case .keepsData(let address, _, _) in plan.steps.flatMap(\.guards)
+        where withCosts && observed.container(address).map({ $0.dataPlaces.value == nil }) == true {
+            questions.insert(.dataPlaces(address))
+        }
         if let leader, withCosts, changesPostgresImage {
             questions.formUnion([.activityOf(leader), .extensions])
         }

@@ -213,6 +213,9 @@ package enum Guard: Hashable, Sendable {
     case healthyCopy(besides: MemberName)
     /// The member reaches the leader and may copy it: its own data is deleted first (S6).
     case canCopyLeader(MemberName)
+    /// All data of the member is in mounts that outlive its container, and in `next` if a container with those mounts
+    /// replaces it (S6). With `acceptsLoss`, a member that is still broken may lose data.
+    case keepsData(ContainerAddress, next: [VolumeMount]?, acceptsLoss: Bool)
 }
 
 /// When a step is done. `Rules` evaluates it against fresh readings.

@@ -15,6 +15,18 @@ package struct Traits: Sendable {
     var words: Words
     /// Set if the action moves writes to other data, so that a pooler has to hold its clients.
     var cutover: Cutover?
+    /// Set if the action removes its target, whose data has to outlive it (S6). An action whose purpose is to delete
+    /// that data leaves it unset.
+    var disposal: Disposal?
+
+    enum Disposal: Sendable {
+        /// A new container takes over the mounts that the manifest declares.
+        case recreation
+        /// A member leaves the cluster, and other members keep the data.
+        case retirement
+        /// The whole cluster is removed, and its volumes are kept.
+        case teardown
+    }
 
     enum Cutover: Sendable { case upgrade, migration, migrationRollback }
 
@@ -76,6 +88,7 @@ extension Action.ContainerVerb {
             traits.reads = []
             traits.repetition = .whereAbsent
         case .recreate:
+            traits.disposal = .recreation
             traits.takesDown = redundancy
             traits.repetition = .never
             traits.trace = .replaced
@@ -85,12 +98,13 @@ extension Action.ContainerVerb {
             traits.repetition = .never
             traits.trace = .restarted
         case .start, .reload, .limit: break
-        case .remove:
+        case .remove(_, let deletedVolume):
             // etcd has let a member go before its container goes.
             guard case .postgres = role else {
                 traits.reads = []
                 break
             }
+            traits.disposal = deletedVolume == nil ? .retirement : nil
             traits.takesDown = redundancy
             traits.repetition = .never
             traits.trace = .replaced

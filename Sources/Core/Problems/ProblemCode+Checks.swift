@@ -202,7 +202,8 @@ extension ProblemCode {
         "check-data-volumes", "All data is in volumes",
         cause: """
             The check fails if a PostgreSQL member, an etcd member or Supabase's storage keeps its data inside its \
-            container instead of a volume. Recreating or removing that container would delete the data.
+            container instead of a volume. That includes the WAL and [tablespaces](disks.md#tablespaces). Recreating or \
+            removing that container would delete the data.
             """,
         remedy: """
             Move the data into a volume, for PostgreSQL at `\(Spilo.paths.volume)`, one member at a time, ending with the \

@@ -120,14 +120,16 @@ extension ProblemCode {
     static let dataNotInVolume = Self(
         "data-not-in-volume", "A member's data is not in a volume", kinds: [.data],
         cause: """
-            The data directory is in the container's own file system. Recreating or removing the \
-            container, as `docker compose up` or `down` does, would delete the data.
+            The data directory, the WAL or a tablespace is in the container's own file system, a tmpfs or an \
+            anonymous volume. Recreating or removing the container, as `docker compose up` or `down` does, would \
+            delete the data. A member whose tablespace has already lost its files is reported too.
 
             `status` reports this as critical.
             """,
         remedy: """
             Move the data into a volume mounted at `\(Spilo.paths.volume)`, one member at a time, ending with \
-            the leader. Until then, do not run `docker compose up` or `down` on that server.
+            the leader. For a tablespace, see [Tablespaces](disks.md#tablespaces). Until then, do not run \
+            `docker compose up` or `down` on that server.
             """)
 
     static let scaleDownPending = Self(

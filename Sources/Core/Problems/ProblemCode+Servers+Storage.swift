@@ -3,15 +3,17 @@ extension ProblemCode {
     static let dataNotMounted = Self(
         "data-not-mounted", "A container's data would be lost if it were recreated",
         cause: """
-            The plan has to recreate a PostgreSQL or etcd container whose data directory is not a mount that the \
-            new container would use. PostgreSQL data must be in the mount at `\(Spilo.paths.volume)`, without \
-            undeclared mounts below it, and `PGROOT` and `PGDATA` must not change. For etcd, the data directory \
-            itself must be a mount. Otherwise the new container would start without the data.
+            The plan has to remove or recreate a PostgreSQL or etcd container, but some of its data is not in a \
+            mount that would be kept, or the locations of its data could not be read. The data directory, the WAL \
+            and every tablespace count. A tmpfs or an anonymous volume is not kept, nor is a mount that has left \
+            `postgres.volumes`. PostgreSQL's data directory must be in the mount at `\(Spilo.paths.volume)`, and \
+            `PGROOT` and `PGDATA` must not change. For etcd, the data directory itself must be a mount.
             """,
         remedy: """
-            If the member is the leader, switch over first. Stop the container, move the data into a dedicated \
-            volume, and start the container manually with that volume at the path in the message. Then apply \
-            again.
+            For a tablespace, declare its mount again, or [move the tablespace](disks.md#tablespaces). \
+            For a data directory, switch over first if the member is the leader. Stop the container, move the data \
+            into a dedicated volume, and start the container manually with that volume at the path in the message. \
+            Then apply again.
             """)
 
     static let externalVolume = Self(

@@ -71,14 +71,24 @@ extension Look {
     private var dataVolumes: Promise {
         let desired = topology.desired
         let etcd = desired.etcd.members.filter {
-            observed.container($0.address)?.hasDataInside(.etcd($0.name)) == true
+            observed.container($0.address)?.strayData(as: .etcd($0.name)).isEmpty == false
         }.map(\.address)
         let uploads = desired.services.flatMap { service in
             service.nodes.map { ContainerAddress(service.name, on: $0) }
         }.filter { observed.container($0)?.hasUploadsInside == true }
+        let members: [(ContainerAddress, ContainerRole)] =
+            topology.members.map { ($0.address, .postgres($0.name)) }
+            + desired.etcd.members.map { ($0.address, .etcd($0.name)) }
+        let gap = members.lazy.compactMap { address, role in
+            observed.container(address)?.hasCompleteInventory(as: role).reason.map {
+                "the data directories of \(address) are unknown: \($0)"
+            }
+        }.first
         let check = promise(
             code: .checkDataVolumes, "all data is in volumes", without: [.data],
-            servers.map { _ in "no data is stored inside a container" })
+            servers.flatMap { _ in
+                gap.map { .unreachable($0) } ?? .known("no data is stored inside a container")
+            })
         guard check.verdict != .broken, !(etcd + uploads).isEmpty else { return check }
         return Promise(
             code: check.code, check.name, .broken,

@@ -45,6 +45,8 @@ extension Rules {
             health.members.values.contains { $0.name != besides && $0.isHealthy }
                 ? .holds : .wait("no other healthy member is known")
         case .canCopyLeader(let member): canCopyLeader(member)
+        case .keepsData(let address, let next, let acceptsLoss):
+            keepsData(address, next: next, acceptsLoss: acceptsLoss)
         }
     }
 
@@ -63,6 +65,8 @@ extension Rules {
         case .containerIs(let address, _), .containerMissing(let address): [.node(address.node)]
         case .nothingUnderWay(let address):
             [.node(address.node), .vitalsOf(MemberName(address.service.rawValue))]
+        case .keepsData(let address, let next, _):
+            Set([.node(address.node), .dataPlaces(address)] + (next == nil ? [] : [.patroni]))
         case .containerDown(let address): [.node(address.node), .etcd]
         }
     }

@@ -85,4 +85,6 @@ package enum ReadingNeed: Hashable, Sendable {
     case digest(ImageReference, on: NodeName)
     /// What the files of a member that is not running contain.
     case dataCopy(MemberName, DataCopy.Source, on: NodeName)
+    /// Where a PostgreSQL member's container keeps data, whether or not it is running.
+    case dataPlaces(ContainerAddress)
 }

@@ -34,6 +34,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("upgrade", UpgradePromises.check),
         FuzzTarget("migration", MigrationPromises.check),
         FuzzTarget("network", NetworkPromises.check),
+        FuzzTarget("places", DataPlacePromises.check),
     ]
 
     /// - Returns: `nil` where no target has this name.

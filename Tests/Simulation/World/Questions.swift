@@ -27,6 +27,8 @@ extension World {
                 status: .exited(0), output: dataCopy(of: MemberName(name), in: directory, from: nil)
             )
         }
+        // No simulated member has data outside its data directory.
+        if script.holds("list_places") { return printing("listed\n") }
         guard let member else { return nil }
         // Scripts are long, so they are split as bytes.
         let lastLine = script.utf8.split(separator: UInt8(ascii: "\n")).last.map(Substring.init)

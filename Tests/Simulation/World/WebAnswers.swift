@@ -169,7 +169,8 @@ extension World {
             let id = member.container.id
             return section(
                 "members:\(id)",
-                section("postgres", postgresActivity(asked: id, on: node) + [10]))
+                section("postgres", postgresActivity(asked: id, on: node) + [10])
+                    + section("places", Array("listed\n".utf8)))
         }
         return Array(probe.dropLast(end.count)) + sections + end
     }

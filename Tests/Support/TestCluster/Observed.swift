@@ -153,6 +153,8 @@ extension ObservedContainer {
                 mount.source = mount.source.below(desired.project.directory)
                 return mount
             },
+            dataPlaces: spec.role == .postgres(MemberName(service.rawValue))
+                ? .known([]) : .missing,
             labels: spec.labels,
             healthCheck: spec.health.map {
                 ObservedHealthCheck(

@@ -68,6 +68,19 @@ struct RemovalTests {
         #expect(try plan(world, deletesData: true).blockers == [])
     }
 
+    @Test("a tablespace outside the mounts blocks a removal that is to keep the data")
+    func tablespaceInside() throws {
+        var world = try cluster()
+        world.change(container: "postgres-1", on: "node-1") {
+            $0.dataPlaces = .known([DataPlace(kind: .tablespace, path: "/cold", name: "cold")])
+        }
+        #expect(
+            try plan(world).blockers.map(\.seen) == [
+                "the tablespace cold in /cold is not in a volume"
+            ])
+        #expect(try plan(world, deletesData: true).blockers == [])
+    }
+
     @Test("containers and volumes that someone else added to the project are kept")
     func others() throws {
         var world = try cluster()

@@ -126,6 +126,7 @@ extension Scenario {
         .containerDown(haproxy), .nothingUnderWay(haproxy),
         .containerMissing(haproxy),
         .healthyCopy(besides: "postgres-1"), .canCopyLeader("postgres-1"),
+        .keepsData(haproxy, next: nil, acceptsLoss: false),
     ]
 
     static let everyCondition: [Condition] = [

@@ -61,7 +61,7 @@ package enum DockerAnswer {
             hostname: hostname.utf8.count == 12 && id.hasPrefix(hostname) ? "" : hostname,
             environment: environment(config?["Env"]).filter { image.environment[$0] != $1 },
             ports: ports(host?["PortBindings"]), mounts: mounts(value["Mounts"], project: project),
-            labels: ownLabels(all, image: image),
+            temporaryMounts: temporaryMounts(value), labels: ownLabels(all, image: image),
             healthCheck: health == image.healthCheck ? nil : health,
             memory: bytes(host?["Memory"]), nanoCPUs: processors(host),
             sharedMemory: bytes(host?["ShmSize"]).flatMap { $0 == .mebibytes(64) ? nil : $0 },
@@ -258,6 +258,16 @@ package enum DockerAnswer {
                 VolumeMount(source: source, target: $0, isReadOnly: mount["RW"]?.bool == false)
             }
         }.sorted()
+    }
+
+    /// Docker lists a tmpfs in `Mounts` or in `HostConfig.Tmpfs`, depending on how it was declared.
+    private static func temporaryMounts(_ container: JSONValue) -> [String]? {
+        let listed = (container["Mounts"]?.array ?? []).filter {
+            $0["Type"]?.string == "tmpfs" || $0["Name"]?.string.map(isAnonymous) == true
+        }
+        let targets = Set(listed.compactMap { $0["Destination"]?.string })
+            .union((container["HostConfig"]?["Tmpfs"]?.object ?? [:]).keys)
+        return targets.isEmpty ? nil : targets.sorted()
     }
 
     /// Named volumes of compose's `external: true` or of a `name:` of their own.

@@ -8,11 +8,17 @@ extension Draft {
             return container?.state == .running && container?.compactsEtcd == false
         }.map(\.name.rawValue).sorted()
         guard !endless.isEmpty else { return }
+        let needsMove = situation.desired.etcd.members.contains { member in
+            situation.unchanged[member.address].map { DataPlace.etcdMount(of: $0) == nil } == true
+        }
         advise(
             code: .etcdCompactionDisabled,
             "automatic compaction is disabled on \(endless.joined(separator: ", ")). etcd's"
                 + " database will grow until it is full, and writes will then fail. Set environment: {"
                 + " \(ObservedContainer.retention): 1h } under etcd, and apply"
+                + (needsMove
+                    ? ". That recreates the containers, so first make each one's data directory a mount"
+                        + " that ETCD_DATA_DIR names" : "")
                 + (situation.desired.etcd.members.count < 3
                     ? ". This requires --accept outage, so choose a time with little traffic" : ""))
     }

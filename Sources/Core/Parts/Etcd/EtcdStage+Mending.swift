@@ -20,8 +20,7 @@ extension EtcdStage {
                 // Docker cannot start it, or etcd would begin with nothing.
                 tellOfLoss(member)
             } else if !changes.isEmpty {
-                guard draft.keepsData(address),
-                    isListedWhereItWillBe(member, changes),
+                guard isListedWhereItWillBe(member, changes),
                     EtcdUpgrade(draft).isAllowed(member, from: container.image)
                 else { return }
                 let after = EtcdUpgrade(draft).snapshot(from: container.image, after: after)

@@ -88,8 +88,7 @@ extension EtcdStage {
             )
             return true
         }
-        guard draft.keepsData(first.address),
-            EtcdUpgrade(draft).keepsMinorVersion(first, from: container.image)
+        guard EtcdUpgrade(draft).keepsMinorVersion(first, from: container.image)
         else { return true }
         let url = EtcdAddress(of: first, in: situation.desired).peerURL
         let founded = draft.add(

@@ -81,6 +81,7 @@ struct CloseEtcd: Action.Task {
         var traits = Traits(
             .change, member.service, on: topology.node(of: member), "recreate to accept only TLS")
         (traits.takesDown, traits.repetition, traits.trace) = (.etcd(member), .never, .replaced)
+        traits.disposal = .recreation
         return traits
     }
 

@@ -22,9 +22,7 @@ struct FoundEtcd: Action.Task {
     func effects(_ facts: Facts) throws -> [Effect] {
         let place = try facts.seen(member)
         let container = place.container
-        let mount = container.mounts.first {
-            if case .at($0.source) = DataPlace.ofEtcd(container) { true } else { false }
-        }
+        let mount = DataPlace.etcdMount(of: container)
         let program = ServerProgram(PackageResources.force_new_cluster_sh).text(with: [
             "id": container.id, "data": mount?.target ?? DataPlace.etcdData, "copies": Self.copies,
             "peer_url": peerURL ?? "",

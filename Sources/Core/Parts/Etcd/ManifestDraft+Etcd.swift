@@ -60,8 +60,12 @@ extension ManifestDraft {
                     }
                     return .init(member.name.rawValue, line: line)
                 }))
+        for place in places {
+            let role = ContainerRole.etcd(EtcdName(place.address.service.rawValue))
+            noteStrayData(of: place, as: role, at: ["etcd", "members"])
+        }
         let folders = places.map { place -> String? in
-            guard case .at(.volume(let volume)) = DataPlace.ofEtcd(place.container)
+            guard case .volume(let volume) = DataPlace.etcdMount(of: place.container)?.source
             else { return nil }
             return folder(of: volume, place)
         }

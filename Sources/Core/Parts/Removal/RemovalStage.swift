@@ -21,7 +21,7 @@ struct RemovalStage: Stage {
         IdentityStage(draft).refuseOtherCluster()
         KeptDataStage(draft).refuseOtherOwner()
         refuseMembersElsewhere()
-        refuseUnsafeContainers(removal)
+        refuseForeignContainers()
         for server in servers { refuseOtherDirectory(on: server) }
         guard draft.blockers.isEmpty else { return }
         let recorded =
@@ -99,21 +99,13 @@ struct RemovalStage: Stage {
         return desired.isEtcd(container) ? .etcd(EtcdName(address.service.rawValue)) : .service
     }
 
-    private func refuseUnsafeContainers(_ removal: Removal) {
+    private func refuseForeignContainers() {
         for (address, container) in situation.present {
             if let owner = container.managedBy, owner != desired.name {
                 draft.block(
                     code: .clusterNameMismatch, address, seen: "it belongs to the cluster \(owner)",
                     expected: "only containers of \(desired.name) in this compose project",
                     remedy: "Use the manifest of \(owner) to destroy that cluster.")
-            } else if !removal.deletesData,
-                container.hasDataInside(role(of: container, at: address))
-            {
-                draft.block(
-                    code: .dataNotMounted, address,
-                    seen: "its data is not in a named volume and would be lost with the container",
-                    expected: "a mount at its data directory",
-                    remedy: "Copy the data that you need, then add --accept data-loss.")
             }
         }
     }
@@ -140,7 +132,7 @@ struct RemovalStage: Stage {
                     let task = RemoveContainer(
                         address: address, id: container.id, grace: grace(of: container, layer),
                         deletesAnonymousVolumes: removal.deletesData)
-                    let isLoss = removal.deletesData && container.hasDataInside(role)
+                    let isLoss = removal.deletesData && !container.strayData(as: role).isEmpty
                     return draft.add(
                         "destroy:\(address.service)@\(address.node)", .task(task),
                         because: [Self.cause], after: last,

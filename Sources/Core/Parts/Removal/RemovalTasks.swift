@@ -19,7 +19,9 @@ struct RemoveContainer: Action.Task {
     }
 
     func traits(in topology: Topology) -> Traits {
-        Traits(.remove, address.service, on: address.node, "remove")
+        var traits = Traits(.remove, address.service, on: address.node, "remove")
+        traits.disposal = deletesAnonymousVolumes ? nil : .teardown
+        return traits
     }
 
     func effects(_ facts: Facts) throws -> [Effect] {

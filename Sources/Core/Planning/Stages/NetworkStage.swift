@@ -35,8 +35,8 @@ struct NetworkStage: Stage {
                     code: .hostNetwork, address,
                     seen: "it uses the host network (network_mode: host)",
                     expected: "the network \(network)",
-                    remedy: (container.hasDataInside(situation.blueprint.spec(address)?.role)
-                        ? ObservedContainer.movingData : "")
+                    remedy: (container.strayData(as: situation.blueprint.spec(address)?.role).first
+                        .map { "First \($0.remedy), because \($0). " } ?? "")
                         + situation.handingOver(address)
                         + "Recreate the container manually on the project's network, with"
                         + " its ports published. Do this on one server at a time, and wait"

@@ -105,6 +105,7 @@ extension Guard {
         case .containerMissing(let address): .term("container_missing", container: address)
         case .healthyCopy(let name): .term("healthy_copy", member: name)
         case .canCopyLeader(let name): .term("can_copy_leader", member: name)
+        case .keepsData(let address, _, _): .term("keeps_data", container: address)
         }
     }
 }

@@ -168,17 +168,32 @@ extension Concerns {
 
     /// A plan would refuse to make it anew. `docker compose up` does not ask.
     func dataInContainers() {
-        for member in situation.live.values.sorted(by: { $0.name < $1.name })
-        where situation.container(of: member.name)?.hasDataInside(.postgres(member.name)) == true {
-            tell(
-                code: .dataNotInVolume, .data, .critical, of: .member(member.name.service),
-                "the data of \(member.name) is not in a volume, so recreating the container"
-                    + " would delete it",
-                remedy:
-                    "move the data into a volume at \(Spilo.paths.volume), one member at a"
-                    + " time and the leader last. Until then, do not run docker compose up or"
-                    + " down on \(member.node)"
-            )
+        for member in situation.live.values.sorted(by: { $0.name < $1.name }) {
+            guard let container = situation.container(of: member.name) else { continue }
+            let role = ContainerRole.postgres(member.name)
+            let strays = container.strayData(as: role)
+            let missing = container.inventory(as: role).filter { $0.isMissing == true }
+            if let first = strays.first {
+                let isAll = first.place.kind == .data
+                tell(
+                    code: .dataNotInVolume, .data, .critical, of: .member(member.name.service),
+                    (isAll
+                        ? "the data of \(member.name) is not in a volume"
+                        : "on \(member.name), \(strays.text)")
+                        + ", so recreating the container would delete it",
+                    remedy: (isAll
+                        ? "move the data into a volume at \(Spilo.paths.volume), one member at a"
+                            + " time and the leader last" : first.remedy)
+                        + ". Until then, do not run docker compose up or down on \(member.node)")
+            } else if !missing.isEmpty {
+                tell(
+                    code: .dataNotInVolume, .data, .critical, of: .member(member.name.service),
+                    "\(member.name) has lost the files of \(missing.map(\.description).abridged)",
+                    remedy:
+                        "if a mount was removed, declare it again. Otherwise rebuild the member from a"
+                        + " leader that has the files (matriarch rebuild \(member.name)), or restore a backup"
+                )
+            }
         }
     }
 

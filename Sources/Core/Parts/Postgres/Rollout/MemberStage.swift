@@ -67,11 +67,6 @@ struct MemberStage: Stage {
         IdentityStage(draft).refuseOtherFolders()
         IdentityStage(draft).refuseOtherData()
         MajorVersion.refuse(draft)
-        for member in situation.topology.members {
-            if case .recreation = draft.standings[member.name]?.need {
-                _ = draft.keepsData(member.address)
-            }
-        }
         PasswordStage(draft).plan()
         return draft.blockers.count == before
     }

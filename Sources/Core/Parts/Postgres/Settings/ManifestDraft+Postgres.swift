@@ -10,12 +10,9 @@ extension ManifestDraft {
             tags: tags(of: places))
         let ports = ports(of: places)
         let main = database()
-        for place in places
-        where place.container.hasDataInside(.postgres(MemberName(place.address.service.rawValue))) {
-            note(
-                "the data of \(place.address) is not in a volume: recreating the container"
-                    + " deletes the data",
-                at: keys(of: place))
+        for place in places {
+            let role = ContainerRole.postgres(MemberName(place.address.service.rawValue))
+            noteStrayData(of: place, as: role, at: keys(of: place))
         }
 
         for place in places {

@@ -11,4 +11,5 @@ details: |
     if not_leading member=postgres-3
     if cluster_settled
     if broken_or_others_streaming member=postgres-3
+    if keeps_data node=node-3 service=postgres-3
     until member_forgotten member=postgres-3

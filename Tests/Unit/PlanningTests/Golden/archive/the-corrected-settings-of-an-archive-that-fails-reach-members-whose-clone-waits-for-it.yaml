@@ -37,6 +37,7 @@ details: |
     if cluster_settled
     if broken_or_others_streaming member=postgres-2
     if nothing_under_way node=node-2 service=postgres-2
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2
   recreate:postgres-3
     does container recreate node=node-3 role=postgres service=postgres-3
@@ -45,6 +46,7 @@ details: |
     if cluster_settled
     if broken_or_others_streaming member=postgres-3
     if nothing_under_way node=node-3 service=postgres-3
+    if keeps_data node=node-3 service=postgres-3
     until streaming member=postgres-3
   recreate:postgres-1
     does container recreate node=node-1 role=postgres service=postgres-1
@@ -53,6 +55,7 @@ details: |
     if not_leading member=postgres-1: refused("postgres-1 is the leader")
     if others_streaming member=postgres-1: wait("postgres-2 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region; postgres-3 is being cloned, and its clone is waiting for WAL archiving on postgres-1, which is failing: ERROR: no such region")
     if nothing_under_way node=node-1 service=postgres-1
+    if keeps_data node=node-1 service=postgres-1
     until streaming member=postgres-1
 ---
 # A copy that is under way is not cut short.

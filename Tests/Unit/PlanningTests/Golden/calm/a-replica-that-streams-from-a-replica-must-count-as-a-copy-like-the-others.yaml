@@ -15,6 +15,7 @@ details: |
     if not_leading member=postgres-2
     if others_streaming member=postgres-2
     if nothing_under_way node=node-2 service=postgres-2
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2
   recreate:postgres-3
     does container recreate node=node-3 role=postgres service=postgres-3
@@ -23,6 +24,7 @@ details: |
     if not_leading member=postgres-3
     if others_streaming member=postgres-3
     if nothing_under_way node=node-3 service=postgres-3
+    if keeps_data node=node-3 service=postgres-3
     until streaming member=postgres-3
   recreate:postgres-1
     does container recreate node=node-1 role=postgres service=postgres-1
@@ -31,4 +33,5 @@ details: |
     if not_leading member=postgres-1: refused("postgres-1 is the leader")
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
+    if keeps_data node=node-1 service=postgres-1
     until streaming member=postgres-1

@@ -15,4 +15,5 @@ details: |
     if not_leading member=postgres-3
     if others_streaming member=postgres-3
     if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: a backup is in progress", attempt: nil)
+    if keeps_data node=node-3 service=postgres-3
     until streaming member=postgres-3

@@ -15,6 +15,7 @@ details: |
     if not_leading member=postgres-2
     if others_streaming member=postgres-2
     if nothing_under_way node=node-2 service=postgres-2: underWay("postgres-2: a dump is in progress", attempt: nil)
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2
 ---
 # S4: a Postgres that is too busy to answer may be dumped.
@@ -28,6 +29,7 @@ details: |
     if not_leading member=postgres-2
     if others_streaming member=postgres-2
     if nothing_under_way node=node-2 service=postgres-2: wait("PostgreSQL on postgres-2 is too busy to report its activity")
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2: holds
 ---
 # `docker exec` may fail for good: to wait for the step's limit says nothing then.
@@ -41,6 +43,7 @@ details: |
     if not_leading member=postgres-2
     if others_streaming member=postgres-2
     if nothing_under_way node=node-2 service=postgres-2: failing("the PostgreSQL activity on postgres-2 could not be checked: OCI runtime exec failed", patience: 120.0 seconds)
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2: holds
 ---
 # One lost answer says nothing, but a container that hangs has to be mended.
@@ -54,6 +57,7 @@ details: |
     if not_leading member=postgres-2
     if others_streaming member=postgres-2: mustLast("postgres-2 may recover by itself", after: 15.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2: mustLast("the PostgreSQL activity on postgres-2 could not be checked: OCI runtime exec failed", after: 15.0 seconds)
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2: wait("postgres-2 is not responding yet", detail: Optional("timed out"))
 ---
 later: { postgres-2: { container: { work: backup } } }
@@ -66,4 +70,5 @@ details: |
     if not_leading member=postgres-2
     if others_streaming member=postgres-2: mustLast("postgres-2 may recover by itself", after: 15.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2: underWay("postgres-2: a backup is in progress", attempt: nil)
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2: wait("postgres-2 is not responding yet", detail: Optional("timed out"))

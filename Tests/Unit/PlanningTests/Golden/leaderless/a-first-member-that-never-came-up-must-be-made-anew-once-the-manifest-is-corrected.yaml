@@ -14,4 +14,5 @@ details: |
     if container_down node=node-1 service=postgres-1
     if can_be_spared member=postgres-1: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-1 service=postgres-1
+    if keeps_data node=node-1 service=postgres-1
     until member_healthy member=postgres-1

@@ -9,6 +9,7 @@ details: |
     if container_down node=node-1 service=postgres-1
     if can_be_spared member=postgres-1: wait("postgres-2 still lists postgres-1 as the leader, but postgres-1 does not report itself as the leader")
     if nothing_under_way node=node-1 service=postgres-1
+    if keeps_data node=node-1 service=postgres-1
     until member_healthy member=postgres-1
   recreate:postgres-2
     does container recreate node=node-2 role=postgres service=postgres-2
@@ -17,6 +18,7 @@ details: |
     if cluster_settled: wait("no member reports being the leader")
     if broken_or_others_streaming member=postgres-2: mustLast("postgres-2 may recover by itself", after: 15.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2
   recreate:postgres-3
     does container recreate node=node-3 role=postgres service=postgres-3
@@ -25,4 +27,5 @@ details: |
     if cluster_settled: wait("no member reports being the leader")
     if broken_or_others_streaming member=postgres-3: mustLast("postgres-3 may recover by itself", after: 15.0 seconds)
     if nothing_under_way node=node-3 service=postgres-3
+    if keeps_data node=node-3 service=postgres-3
     until streaming member=postgres-3

@@ -19,6 +19,7 @@ details: |
     if container_down node=node-2 service=postgres-2
     if can_be_spared member=postgres-2: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2
+    if keeps_data node=node-2 service=postgres-2
     until member_healthy member=postgres-2
 ---
 # Docker's restart policy keeps a failing container in the state `restarting`.
@@ -31,4 +32,5 @@ details: |
     if container_down node=node-2 service=postgres-2
     if can_be_spared member=postgres-2: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2
+    if keeps_data node=node-2 service=postgres-2
     until member_healthy member=postgres-2

@@ -12,6 +12,7 @@ details: |
     if cluster_settled
     if broken_or_others_streaming member=postgres-3: underWay("postgres-3 is stopped", attempt: nil)
     if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: PostgreSQL is running crash recovery", attempt: nil)
+    if keeps_data node=node-3 service=postgres-3
     until streaming member=postgres-3
 ---
 seen: { postgres-3: { container: { work: rewind } } }
@@ -24,6 +25,7 @@ details: |
     if cluster_settled
     if broken_or_others_streaming member=postgres-3: underWay("postgres-3 is stopped", attempt: nil)
     if nothing_under_way node=node-3 service=postgres-3: underWay("postgres-3: its data is being rewound to match the leader", attempt: nil)
+    if keeps_data node=node-3 service=postgres-3
     until streaming member=postgres-3
 ---
 seen: { postgres-3: { container: { work: clone } } }

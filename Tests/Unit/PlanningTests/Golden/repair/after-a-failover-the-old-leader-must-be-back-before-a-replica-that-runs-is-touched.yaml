@@ -19,6 +19,7 @@ details: |
     if cluster_settled
     if broken_or_others_streaming member=postgres-2: mustLast("postgres-2 may recover by itself", after: 60.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2
 ---
 later: { postgres-2: { replicationState: streaming } }
@@ -31,4 +32,5 @@ details: |
     if cluster_settled
     if broken_or_others_streaming member=postgres-2: wait("postgres-3 is not responding: connection refused")
     if nothing_under_way node=node-2 service=postgres-2
+    if keeps_data node=node-2 service=postgres-2
     until streaming member=postgres-2: holds

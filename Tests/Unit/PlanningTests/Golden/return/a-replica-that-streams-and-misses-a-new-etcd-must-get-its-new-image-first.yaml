@@ -17,4 +17,5 @@ details: |
     if out_of_touch member=postgres-3: mustLast("postgres-3 may reconnect to etcd by itself", after: 20.0 seconds)
     if broken_or_others_streaming member=postgres-3
     if nothing_under_way node=node-3 service=postgres-3
+    if keeps_data node=node-3 service=postgres-3
     until streaming member=postgres-3

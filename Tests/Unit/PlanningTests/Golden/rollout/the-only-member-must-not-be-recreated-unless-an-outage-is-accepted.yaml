@@ -9,4 +9,5 @@ details: |
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if cluster_settled
     if nothing_under_way node=node-1 service=postgres-1
+    if keeps_data node=node-1 service=postgres-1
     until leads member=postgres-1
