@@ -79,10 +79,6 @@ drills: ## The other long tests for MINUTES=30, the longest without a pass first
 test-optimised: ## The unit tests with all seeds, and the staged cases, in an optimized build
 	@scripts/test optimized
 
-# Aliases of `make test`.
-.PHONY: check unit
-check unit: test
-
 .PHONY: lint
 lint: test-deps ## Lint the formatting of Swift, and new shell and Python files
 	scripts/each-swift-file swift format lint --strict --parallel

@@ -1,16 +1,10 @@
 import ArgumentParser
 
-/// Other spellings that work without a warning: former names, and the habits of other tools.
+/// Other spellings that work without a warning: the habits of other tools.
 /// `OtherWords` has the spellings that only get a hint.
 enum Aliases {
-    /// The aliases of commands, by the command's name.
-    static let commands = ["ca": ["authority"], "create": ["now"], "list": ["ls"]]
-
     /// The names of the flag that skips a confirmation. `--auto-approve` is Terraform's.
     static var yes: NameSpecification { [.short, .long, .customLong("auto-approve")] }
-
-    /// The former name of `prepare --read-only-key`.
-    static var readOnlyKey: NameSpecification { .customLong("look-key") }
 
     /// The options by which docker compose and kubectl name a file. Here the manifest is an argument.
     static let manifest = ["-f", "--file"]

@@ -14,8 +14,7 @@ struct CACommand: AsyncParsableCommand {
 
               matriarch ca cluster.yaml > ca.crt
               psql "host=10.0.0.1 port=5000 sslmode=verify-full sslrootcert=ca.crt"
-            """,
-        aliases: Aliases.commands["ca"] ?? [])
+            """)
 
     @OptionGroup var manifest: ManifestOptions
 

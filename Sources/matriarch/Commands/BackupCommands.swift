@@ -31,8 +31,7 @@ struct BackupCommand: AsyncParsableCommand {
                 Examples:
 
                   matriarch backup create cluster.yaml
-                """,
-            aliases: Aliases.commands["create"] ?? [])
+                """)
 
         @OptionGroup var manifest: ManifestOptions
 
@@ -81,7 +80,7 @@ struct BackupCommand: AsyncParsableCommand {
                   matriarch backup list cluster.yaml
                   matriarch backup list cluster.yaml --format json
                 """,
-            aliases: Aliases.commands["list"] ?? [])
+            aliases: ["ls"])
 
         enum Format: String, ExpressibleByArgument, CaseIterable { case text, json }
 

@@ -37,12 +37,9 @@ struct PrepareCommand: AsyncParsableCommand {
         completion: .file(extensions: ["pub"]))
     var readOnlyKey: [String] = []
 
-    @Option(name: Aliases.readOnlyKey, help: .hidden)
-    var lookKey: [String] = []
-
     func run() async throws {
         let keys = try key.flatMap(Self.read)
-        let lookingKeys = try (readOnlyKey + lookKey).flatMap(Self.read)
+        let lookingKeys = try readOnlyKey.flatMap(Self.read)
         try await operation.run {
             try await $0.reach(.prepared(ServerSetup(keys: keys, lookingKeys: lookingKeys)))
         }

@@ -56,9 +56,9 @@ struct HelpTests {
     }
 
     @Test(
-        "former names and the spellings of other tools reach the manifest",
+        "the spellings of other tools reach the manifest",
         arguments: [
-            "ca M", "authority M", "backup create M", "backup now M", "backup ls M", "plan -f M",
+            "ca M", "backup create M", "backup ls M", "plan -f M",
             "-f M plan", "backup ls --file=M", "apply M --auto-approve", "logs M -f --since 1d",
         ])
     func aliases(line: String) throws {
