@@ -41,7 +41,7 @@ package enum PlanComparison {
         let reviewedIDs = Set(reviewed.steps.map(\.id))
         for step in reviewed.steps {
             if let other = currentSteps[step.id] {
-                found += changes(step.fields, other.fields(known: step)) {
+                found += changes(step.fields, other.fields) {
                     .changed(step: step.id, field: $0, reviewed: $1, current: $2)
                 }
             } else {
@@ -68,24 +68,6 @@ package enum PlanComparison {
             return difference(
                 key, old?.canonicalText ?? "(absent)", new?.canonicalText ?? "(absent)")
         }
-    }
-}
-
-extension ReviewedPlan.Step {
-    /// The fields that actions gained after the first release of format 1, by `type verb`. A reviewed step
-    /// without the first field of its list is taken for one that an earlier version saved.
-    private static let laterFields = [
-        "tls issue_certificates": ["names", "lifetime_seconds", "is_renewal"],
-        "database drop_role": ["defaults_in"],
-        "firewall load": ["checked_from"],
-    ]
-
-    /// The fields, without those that the program that saved `reviewed` could not write.
-    fileprivate func fields(known reviewed: Self) -> [String: JSONValue] {
-        let kind = ["type", "verb"].compactMap { fields["action.\($0)"]?.string }
-        let later = (Self.laterFields[kind.joined(separator: " ")] ?? []).map { "action.\($0)" }
-        guard let marker = later.first, reviewed.fields[marker] == nil else { return fields }
-        return fields.filter { !later.contains($0.key) }
     }
 }
 

@@ -148,25 +148,6 @@ struct ReviewCoverageTests {
         }
     }
 
-    @Test("a plan that was saved before its steps had their later fields must still be accepted")
-    func earlierPlan() throws {
-        var stage = try Stage.healthy.get()
-        try stage.play(Scenario.parts(of: Self.changes[0].pending)[0])
-        let current = try look(stage)
-        var saved = try #require(PlanJSON.value(current.plan, in: current.topology).object)
-        saved["steps"] = .array(
-            (saved["steps"]?.array ?? []).map { step in
-                let action = step["action"]?.object?.filter {
-                    ["type", "verb", "node", "authority"].contains($0.key)
-                }
-                return .object(
-                    (step.object ?? [:]).merging(["action": .object(action ?? [:])]) { $1 })
-            })
-        let reviewed = try ReviewedPlan(.object(saved))
-        #expect(reviewed != ReviewedPlan(current.plan, in: current.topology))
-        try current.check(against: reviewed)
-    }
-
     private func look(_ stage: Stage) throws -> Look {
         let look = try stage.look()
         let (desired, secrets) = (look.topology.desired, try #require(look.blueprint.secrets))

@@ -158,7 +158,7 @@ extension Concern {
         .term(kind == .unseen ? "unreachable" : "down", object: "\(object)", text: text)
     }
 
-    /// All of a plan. One that c4a6119 made has only notes of them.
+    /// The concerns of a plan.
     static func all(_ plan: JSONValue) -> [Concern] {
         // Compared without their codes, which this version may not know.
         let notes = plan.items("notes").filter(\.repeatsConcern).map { $0.with(nil) }
@@ -168,13 +168,6 @@ extension Concern {
             concerns[index].isSeenTo = concerns[index].isAlarm && !notes.contains(told[index])
         }
         return concerns
-            + notes.filter { !told.contains($0) }.map { note in
-                let (object, text) = (note.text("object"), note.text("text"))
-                return note.type == "down"
-                    ? Concern(
-                        code: nil, .part, .critical, .other(object), "\(object) is down: \(text)")
-                    : Concern(unseen: .other(object), text)
-            }
     }
 
     /// `nil`: it is of a kind that this version does not know.
