@@ -219,8 +219,8 @@ postgres:
   #   strict: writes are refused when no replica is available
   synchronous: { mode: quorum, nodeCount: 1 }
 
-  # Optional. Stops a leader whose Patroni hangs or has crashed, before a replica is promoted. By default, new
-  # containers get the fence if the cluster has replicas. true or false also recreates the members that differ.
+  # Optional. Stops a leader whose Patroni hangs or has crashed, before a replica is promoted. Default: true if
+  # the cluster has replicas.
   fence: true
 
   # Optional. Permanent replication slots, which survive a switchover. Declare every slot that you need:

@@ -9,10 +9,7 @@ package struct ContainerSpec: Hashable, Sendable {
     package var command: [String]?
     package var entrypoint: [String]?
     package var hostname: String?
-    /// Names in the project's network beside the service's own.
-    package var networkNames: [String] = []
-    /// Whether a new container gets `OnlyForNewContainers.retransmissions`.
-    var limitsRetransmissions = false
+    package var options = DockerOptions()
     package var environment: [String: DeclaredText] = [:]
     package var ports: [PortMapping] = []
     package var mounts: [VolumeMount] = []
@@ -29,15 +26,10 @@ package struct ContainerSpec: Hashable, Sendable {
     /// (`healthcheck`, `environment.SPILO_PROVIDER`). They do not count against a container that was
     /// made by hand.
     package var chosen: Set<ContainerField> = []
-    /// Variables that Matriarch gave once and no longer does. A container that has them is not
-    /// recreated for that; they go when it is recreated for another reason.
-    package var retired: Set<String> = []
     /// Ports of the container that are bound as declared and no wider, whoever made it.
     package var internalPorts: Set<UInt16> = []
     /// What compose calls it; `nil`: `service`.
     package var serviceInCompose: ServiceName?
-    /// Whether a running container is recreated to add or remove the fence.
-    package var comparesFence = false
 }
 
 extension ContainerSpec {

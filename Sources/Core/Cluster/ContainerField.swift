@@ -2,6 +2,7 @@
 package enum ContainerField: Hashable, Sendable, CustomStringConvertible {
     case image, command, hostname, ports, volumes, healthcheck
     case memory, cpus, sharedMemory, stopGracePeriod
+    case fence, logging, startInterval, sysctls, aliases
     case environment(String)
     case label(String)
 
@@ -18,6 +19,11 @@ package enum ContainerField: Hashable, Sendable, CustomStringConvertible {
         case .cpus: "cpus"
         case .sharedMemory: "sharedMemory"
         case .stopGracePeriod: "stopGracePeriod"
+        case .fence: "fence"
+        case .logging: "logging"
+        case .startInterval: "healthcheck.startInterval"
+        case .sysctls: "sysctls"
+        case .aliases: "aliases"
         case .environment(let variable): "environment.\(variable)"
         case .label(let key): "labels.\(key)"
         }

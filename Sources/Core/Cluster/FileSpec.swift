@@ -34,21 +34,7 @@ package struct FileSpec: Hashable, Sendable {
         String(decoding: text.utf8.prefix(400), as: UTF8.self).holds(signature)
     }
 
-    /// A variable that Matriarch wrote once, or a line that it did not write before: a file is not
-    /// written anew for it.
-    private static func isOfOtherVersions(_ line: ArraySlice<UInt8>) -> Bool {
-        let text = line.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\"") }
-        return text.starts(with: Spilo.variables.adminUser.utf8)
-            || text.starts(with: Spilo.variables.adminPassword.utf8)
-            || text.elementsEqual(OnlyForNewContainers.logging.utf8)
-            || text.elementsEqual(OnlyForNewContainers.startInterval.utf8)
-            || text.elementsEqual(OnlyForNewContainers.retransmissions.utf8)
-            || text.starts(with: OnlyForNewContainers.networkNames.utf8)
-            || text.elementsEqual(Fence.composeLine.utf8)
-    }
-
-    /// What two texts are compared by: their lines without blank ones and `#` comments, and without what
-    /// only other versions of this program write.
+    /// What two texts are compared by: their lines without blank ones and `#` comments.
     package static func meaning(of text: String) -> String {
         let newline = UInt8(ascii: "\n")
         let bytes = Array(text.utf8)
@@ -56,11 +42,11 @@ package struct FileSpec: Hashable, Sendable {
         kept.reserveCapacity(bytes.count)
         for line in bytes.split(separator: newline) {
             let first = line.first { $0 != UInt8(ascii: " ") && $0 != UInt8(ascii: "\t") }
-            guard let first, first != UInt8(ascii: "#"), !isOfOtherVersions(line) else { continue }
+            guard let first, first != UInt8(ascii: "#") else { continue }
             if !kept.isEmpty { kept.append(newline) }
-            kept += OnlyForNewContainers.olderFileEntry(line) ?? line
+            kept += line
         }
-        return OnlyForNewContainers.removed(from: String(decoding: kept, as: UTF8.self))
+        return String(decoding: kept, as: UTF8.self)
     }
 }
 

@@ -45,6 +45,8 @@ package struct Observed: Equatable, Sendable, Codable {
     package var digests: [NodeName: [ImageReference: Reading<String>]]?
     /// Read for a plan that starts members while none is running; not part of a saved observation.
     var dataCopies: [MemberName: Reading<DataCopy?>]?
+    /// Read for a plan that replaces files or containers; not part of a saved observation.
+    var lastApply: [NodeName: Reading<LastApply?>]?
     /// The servers that a preview assumes to be empty, because the observation was made without them.
     var assumedServers: Set<NodeName> = []
     /// The manifest's directories for data that such an observation did not check.
@@ -129,14 +131,19 @@ package struct ObservedNode: Equatable, Sendable, Codable {
     package func container(_ service: ServiceName) -> ObservedContainer? {
         containers.first { $0.service == service }
     }
+    /// The probe does not ask compose for its version once the compose file has a start interval.
     var knowsStartInterval: Bool {
-        if case .plain(let text)? = files[Project.composePath]?.content,
-            text.reveal().holds(OnlyForNewContainers.startInterval)
-        {
-            return true
-        }
-        return dockerVersion?.isVersion(since: [25]) == true
-            && composeVersion?.isVersion(since: [2, 21]) == true
+        dockerVersion?.isVersion(since: [25]) == true
+            && (composeVersion?.isVersion(since: [2, 21]) == true
+                || composeText?.holds(DockerOptions.startIntervalKey) == true
+                || composeText == nil && containers.contains { $0.options?.startInterval != nil })
+    }
+
+    /// Whether an earlier version saved this observation. Its digests of the compose file and of the env files leave
+    /// out some lines, so they cannot be compared.
+    var hasPartialDigests: Bool {
+        composeText == nil && files[Project.composePath] != nil
+            && containers.contains { $0.managedBy != nil && $0.options == nil }
     }
 }
 

@@ -85,6 +85,8 @@ package struct ObservedContainer: Equatable, Sendable, Codable {
     package var setByEntrypoint: [String]?
     /// What compose calls it; `nil`: `service`.
     package var serviceInCompose: ServiceName?
+    /// `nil` in observations of earlier versions.
+    package var options: DockerOptions?
     /// Only in a saved observation, which has no texts: a member's local configuration, as `PublicSettings`.
     package var settings: JSONValue?
     /// Why Patroni's configuration file could not be read from a member that Matriarch did not create.

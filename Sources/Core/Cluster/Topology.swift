@@ -6,16 +6,17 @@ package struct Topology: Hashable, Sendable {
     /// Where data is kept when it is elsewhere than in the volume of the service's name: containers
     /// made by hand have their own volumes, and keep them for good.
     package var dataSources: [ServiceName: VolumeMount.Source] = [:]
-    /// What members of etcd and Postgres keep from when they were made.
+    /// What belongs to the data of each member and service.
     package var kept: [ServiceName: FixedAtCreation] = [:]
+    /// Whether the only member has a fence from the time when it had replicas. Removing that would be an outage.
+    var keepsFence = false
+    var memberParameters: [MemberName: MemberParameters] = [:]
     /// Running containers that stay open to others, until `--accept close-ports`.
     package var exposures: [ContainerAddress: Exposure] = [:]
     /// PostgreSQL's, of the data that is there. Every replica begins as a copy of it.
     package var majorVersion: Int?
     /// Nodes whose docker is told what to do with logs.
     package var withLogging: Set<NodeName> = []
-    /// The servers whose HAProxy configuration has the checks of an earlier version, and is otherwise current.
-    var formerChecks: [NodeName: FormerChecks] = [:]
     /// Nodes whose docker can ask a container that starts more often than one that runs.
     package var withStartInterval: Set<NodeName> = []
     var encryption = Encryption()

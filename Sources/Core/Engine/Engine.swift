@@ -74,7 +74,8 @@ package struct Engine: Sendable {
         var record = ApplyRecord(
             author: order.author, cluster: desired.name.rawValue,
             plan: ReviewedPlan(current.plan, in: current.topology).identity,
-            stepCount: current.plan.steps.count, startedAt: timestamp())
+            stepCount: current.plan.steps.count, startedAt: timestamp(),
+            rendering: Blueprint.rendering(of: desired))
         await append(record, to: lock.nodes)
         let report = await run(current, under: lock)
         record.ending = ApplyRecord.Ending(report, at: timestamp())

@@ -61,6 +61,10 @@ package struct PlanningSession: Sendable {
         var questions = first.questionsToPostgres(withCosts: withCosts)
         if observed.activity == nil { questions.insert(.vitals) }
         if withExtensions { questions.formUnion([.activity, .extensions]) }
+        if withCosts, secrets != nil, options.manifestDigest != nil, !first.plan.isAbsent {
+            let nodes = first.plan.steps.compactMap(\.action.nodeOfDefinition)
+            questions.formUnion(nodes.map { .lastApply(on: $0) })
+        }
         var known: [NodeName: [ImageReference: Reading<String>]] = [:]
         // A manifest that nobody has reviewed sends no server to a registry.
         for case .pull(let image, let node) in first.plan.steps.map(\.action)
@@ -77,6 +81,7 @@ package struct PlanningSession: Sendable {
             let told = await readings(first.topology).refresh(observed, questions)
             (closer.activity, closer.digests) = (told.activity, told.digests)
             (closer.dataCopies, closer.nodes) = (told.dataCopies, told.nodes)
+            closer.lastApply = told.lastApply
         }
         if !known.isEmpty {
             closer.digests = known.merging(closer.digests ?? [:]) { $0.merging($1) { $1 } }

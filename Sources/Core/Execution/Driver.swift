@@ -141,6 +141,7 @@ extension Observed {
             case .roundTrips: roundTrips = fresh.roundTrips
             case .digest: digests = fresh.digests
             case .dataCopy: dataCopies = fresh.dataCopies
+            case .lastApply: lastApply = fresh.lastApply
             case .upgrade: upgrade = fresh.upgrade
             case .migration: migration = fresh.migration
             case .catalog, .anyEdit: catalog = fresh.catalog

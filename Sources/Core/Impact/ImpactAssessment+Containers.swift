@@ -76,7 +76,8 @@ extension ImpactAssessment {
                 switch change.field {
                 // Images have preflight checks of their own. Ports, volumes and resources are compared above.
                 case .image, .ports, .volumes, .memory, .cpus, .sharedMemory: []
-                case .hostname, .healthcheck, .stopGracePeriod: []
+                case .hostname, .healthcheck, .stopGracePeriod, .fence: []
+                case .logging, .startInterval, .sysctls, .aliases: []
                 case .command:
                     spec.role == .service ? [.unknown("the command of \(spec.service)")] : []
                 // Reverse proxies and other tools act on labels.

@@ -128,6 +128,11 @@ extension ImpactAssessment {
             return [Impact(.changedBehavior, "Auth sends its mail with other settings")]
         default: break
         }
+        if live.variable(name) == nil, service?.defaults.contains(name) == true {
+            return [
+                Impact(.changedBehavior, "\(spec.service) gets Matriarch's default for \(name)")
+            ]
+        }
         return [.unknown("the environment of \(spec.service)")]
     }
 

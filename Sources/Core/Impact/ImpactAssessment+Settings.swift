@@ -79,10 +79,12 @@ extension ImpactAssessment {
             .flatMap { self.impacts(of: $0, over: inherited) }
     }
 
-    /// The local settings that parts such as TLS and backups add.
+    /// The local settings that Matriarch adds, also for parts such as TLS and backups.
     private var managedSettings: [String: String] {
         var postgres = desired.postgres
-        postgres.spiloConfiguration = .object([:])
+        postgres.spiloConfiguration = .object([
+            "postgresql": .object(Spilo.localSettings), "watchdog": Fence.watchdog,
+        ])
         for part in desired.components.all { part.add(to: &postgres) }
         return PublicSettings.patroni(postgres.spiloConfiguration).leaves
     }

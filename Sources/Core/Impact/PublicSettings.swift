@@ -101,8 +101,7 @@ enum PublicSettings {
 
     /// A member's SPILO_CONFIGURATION; `nil` if it is neither JSON nor YAML.
     static func member(_ text: String) -> JSONValue? {
-        let masked = OnlyForNewContainers.removed(
-            from: PatroniLogin.masked(spiloConfiguration: text))
+        let masked = PatroniLogin.masked(spiloConfiguration: text)
         return JSONValue(spiloConfiguration: masked).map { patroni($0) }
     }
 
@@ -138,7 +137,12 @@ extension ObservedContainer {
     /// A member's local configuration; `nil` if it cannot be read.
     var memberSettings: JSONValue? {
         guard let text = variable(Spilo.variables.configuration) else { return .object([:]) }
-        return settings ?? text.reveal().flatMap(PublicSettings.member)
+        guard let settings else { return text.reveal().flatMap(PublicSettings.member) }
+        guard options == nil else { return settings }
+        // An earlier version saved this observation, and left Matriarch's own settings out.
+        var omitted: [String: JSONValue] = ["postgresql": .object(Spilo.localSettings)]
+        if settings["watchdog"] == nil { omitted["watchdog"] = Fence.watchdog }
+        return PublicSettings.patroni(.object(omitted)).merged(with: settings)
     }
 }
 

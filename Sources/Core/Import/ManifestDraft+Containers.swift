@@ -125,7 +125,13 @@ extension ManifestDraft {
                 !isOfProxies(name, all) || isProxyOfBackups(name, at: place),
                 spec?.firstStartEnvironment[name] == nil
             else { return }
-            if case .known(let usual)? = spec?.environment[name], usual.reveal() == value.reveal() {
+            // Matriarch gives a service only one of two synonyms if the manifest declares that one.
+            let isDeclared =
+                place.container.managedBy != nil && SupabaseKind.synonyms.contains(name)
+                && SupabaseKind.synonyms.contains { spec?.environment[$0] != nil && all[$0] == nil }
+            if !isDeclared, case .known(let usual)? = spec?.environment[name],
+                usual.reveal() == value.reveal()
+            {
                 return
             }
             found[name] = withoutBackupJob(name, value.reveal())

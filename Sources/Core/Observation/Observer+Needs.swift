@@ -27,7 +27,8 @@ extension Observer {
                 }
             case .configuration, .history, .terms, .applies, .node, .activity, .vitals,
                 .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup, .digest,
-                .remnants, .roundTrips, .anyEdit, .upgrade, .migration, .dataCopy, .dataPlaces:
+                .remnants, .roundTrips, .anyEdit, .upgrade, .migration, .dataCopy, .dataPlaces,
+                .lastApply:
                 break
             }
         }
@@ -54,6 +55,18 @@ extension Observer {
         var questions: [MemberName: Question<DataCopy?>] = [:]
         for case .dataCopy(let member, let source, let node) in needs {
             questions[member] = DataCopy.question(from: source, on: node)
+        }
+        return questions.isEmpty ? nil : await nodes.ask(questions)
+    }
+
+    func readLastApply(_ needs: Set<ReadingNeed>, _ servers: [NodeName: Reading<ObservedNode>])
+        async
+        -> [NodeName: Reading<LastApply?>]?
+    {
+        var questions: [NodeName: Question<LastApply?>] = [:]
+        for case .lastApply(let node) in needs {
+            let paths = servers[node]?.value?.files.keys.sorted() ?? []
+            questions[node] = LastApply.question(about: paths, in: desired.project, on: node)
         }
         return questions.isEmpty ? nil : await nodes.ask(questions)
     }

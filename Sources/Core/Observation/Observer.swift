@@ -92,6 +92,7 @@ package struct Observer: ReadingSource {
         let results = batches
         async let told = inspectComponents(parts, on: servers, results)
         async let digests = askRegistries(parts)
+        async let lastApply = readLastApply(parts, servers)
         await inspectPostgres(parts, &result, batches)
         await questions.ask(questions.questions)
         await questions.renew(questions.lateAnswers)
@@ -127,6 +128,7 @@ package struct Observer: ReadingSource {
             result.components[address.service, default: [:]][address.node] = reading
         }
         result.digests = await digests ?? result.digests
+        result.lastApply = await lastApply
         if observed.nodes.isEmpty, questions.findsNoMember {
             await questions.ask(questions.neighbourQuestions)
             questions.nameNeighbours(in: &result)

@@ -31,6 +31,8 @@ package struct ContainerDifference {
     /// runs.
     var imageID: String?
     var isOnSingleServer = false
+    /// `PostgresActivity.fenceProgram` of a running member.
+    var fenceProgram: String?
 
     /// Made by Matriarch: then what is not declared must not be there either. Of a container made
     /// by hand only the declared fields count.
@@ -40,8 +42,8 @@ package struct ContainerDifference {
     package var changes: [FieldChange] {
         let variables = told(environment).map(showingSettings)
         let all =
-            image + told(command) + hostname + variables + ports + mounts + told(labels)
-            + told(health) + limits + grace
+            image + told(command) + hostname + variables + ports + mounts + fence + told(labels)
+            + told(health) + limits + grace + options
         return isOurs
             ? all
             : all.filter { !spec.chosen.contains($0.field) && !hasSettings($0) || closes($0) }
@@ -191,9 +193,44 @@ package struct ContainerDifference {
             mount.source = mount.source.below(project.directory)
             return mount
         }
-        return spec.comparesFence || live.mounts.hasFence && wanted.hasFence
+        return live.mounts.hasFence && wanted.hasFence
             ? list(.volumes, live.mounts, wanted)
             : list(.volumes, live.mounts.withoutFence, wanted.withoutFence)
+    }
+
+    /// A mounted file stays the same for as long as its container runs, also if the server's file is replaced.
+    private var fence: [FieldChange] {
+        switch (live.mounts.hasFence, spec.mounts.hasFence) {
+        case (false, true): [FieldChange(.fence, old: "off", new: "on")]
+        case (true, false) where isOurs: [FieldChange(.fence, old: "on", new: "off")]
+        case (true, true) where ![nil, Fence.digest].contains(fenceProgram):
+            [FieldChange(.fence, old: "(another program)", new: "the current \(Fence.path)")]
+        default: []
+        }
+    }
+
+    /// No manifest key declares these, so they do not count against a container that was created manually.
+    private var options: [FieldChange] {
+        guard isOurs, let shown = live.options else { return [] }
+        let wanted = spec.options
+        func change(_ field: ContainerField, _ old: String?, _ new: String?) -> [FieldChange] {
+            old == new ? [] : [FieldChange(field, old: old ?? "(not set)", new: new ?? "(not set)")]
+        }
+        var changes: [FieldChange] = []
+        // Without a declaration, the container has the value of the server's docker, or of its image.
+        if let logging = wanted.logging {
+            changes += change(.logging, shown.logging?.description, logging.description)
+        }
+        if let seconds = wanted.startInterval {
+            changes += change(.startInterval, shown.startInterval.map { "\($0)s" }, "\(seconds)s")
+        }
+        changes += list(
+            .sysctls, shown.sysctls.map { "\($0)=\($1)" }, wanted.sysctls.map { "\($0)=\($1)" })
+        // A container that has lost its network gets its aliases back when it is reconnected.
+        if !live.hasLostNetwork {
+            changes += list(.aliases, shown.aliases.filter(wanted.aliases.contains), wanted.aliases)
+        }
+        return changes
     }
 
     /// Ours: the same elements. By hand: every declared one is there.
@@ -257,12 +294,7 @@ package struct ContainerDifference {
             timeout: time(declared.timeout, image?.timeout), retries: declared.retries,
             startPeriod: time(declared.startPeriod, image?.startPeriod))
         let shown = live.healthCheck ?? image
-        // No member restarts for what only people read.
-        let doesAsWell =
-            isPostgres || live.variable("http_proxy") == nil || live.health == .healthy
-        if sameWords(shown?.test, wanted.test)
-            || doesAsWell && sameWords(shown?.test, Probe.formerly(wanted.test))
-        {
+        if sameWords(shown?.test, wanted.test) {
             var timing = shown
             timing?.test = wanted.test
             if !isOurs { timing = timing?.once(started: wanted) }

@@ -154,7 +154,6 @@ extension Draft {
         _ path: String?, _ key: String, _ what: String, _ members: [(ServiceName, NodeName)],
         volume: (ServiceName) -> String = { $0.rawValue }
     ) {
-        guard let path else { return }
         let elsewhere = members.filter { service, node in
             situation.node(node)?.container(service) != nil
                 && situation.topology.kept[service]?.folders[volume(service)]?.parentFolder != path
@@ -165,7 +164,9 @@ extension Draft {
         let mayMove = key != "etcd.dataPath" || members.count > 2
         advise(
             code: .dataPathNotApplied,
-            "\(key) applies to new members only, so the existing \(what) of \(names) is not moved"
+            (path == nil
+                ? "\(key) is not set, but the existing \(what) of \(names) stays on its own disk"
+                : "\(key) applies to new members only, so the existing \(what) of \(names) is not moved")
                 + (mayMove ? ". To move \(first), see docs/disks.md" : ""))
     }
 }

@@ -15,23 +15,21 @@ extension ContainerDifference {
                 continue
             }
             if case .masked(let text) = wanted, let value = shown.reveal(),
-                OnlyForNewContainers.removed(
-                    from: PatroniLogin.masked(spiloConfiguration: value)) != text
+                PatroniLogin.masked(spiloConfiguration: value) != text
             {
                 changes.append(FieldChange(field, old: configuration(value), new: text))
             }
-            if case .masked(let text) = wanted, let saved = live.settings,
-                saved != spec.memberSettings
+            if case .masked(let text) = wanted, live.settings != nil,
+                live.memberSettings != spec.memberSettings
             {
                 changes.append(FieldChange(field, old: PublicSettings.otherValue, new: text))
             }
             // What is withheld may be the same or not.
-            guard case .known(let text) = wanted, !same(shown, text),
-                !(key == Spilo.variables.etcdHosts && knowsMost(shown, text)),
-                !(isPostgres && SpiloSwitches.isPast(key, shown, text.reveal()))
+            guard case .known(let text) = wanted, !shown.matches(text.reveal()),
+                !(key == Spilo.variables.etcdHosts && knowsMost(shown, text))
             else { continue }
             let old = printable(shown, key: key, beside: text)
-            let new = OnlyForNewContainers.removed(from: text.description)
+            let new = text.description
             changes.append(
                 FieldChange(
                     field,
@@ -42,22 +40,11 @@ extension ContainerDifference {
         guard tellsWhatLeft else { return changes }
         for key in live.environment.keys.sorted()
         where spec.environment[key] == nil && spec.firstStartEnvironment[key] == nil
-            && !spec.retired.contains(key) && !isWithoutEffect(key) && !isOfProxies(key)
+            && !isWithoutEffect(key) && !isOfProxies(key)
         {
             changes.append(FieldChange(.environment(key), old: "(set)", new: "(not set)"))
         }
         return changes
-    }
-
-    /// But for what only newer versions of this program write.
-    private func same(_ shown: ObservedText, _ wanted: ResolvedText) -> Bool {
-        let text = wanted.reveal()
-        if shown.matches(text) { return true }
-        let old = OnlyForNewContainers.removed(from: text)
-        if let value = shown.reveal() { return OnlyForNewContainers.removed(from: value) == old }
-        let unfenced = text.with("", inPlaceOf: Fence.watchdogEntry)
-        return [old, unfenced, unfenced.with("", inPlaceOf: OnlyForNewContainers.hookEntry)]
-            .contains { shown.matches($0) }
     }
 
     /// Compose gives every container the proxies of the login's ~/.docker/config.json, each in small and in
@@ -92,10 +79,15 @@ extension ContainerDifference {
         for block in ["restapi", "postgresql"] {
             var inner = fields[block]?.object ?? [:]
             inner["connect_address"] = nil
-            for (name, value) in OnlyForNewContainers.patroniSettings
+            for (name, value) in Spilo.localSettings
             where inner[name] == value && shown[block]?[name] == nil {
                 inner[name] = nil
             }
+            var parameters = inner["parameters"]?.object ?? [:]
+            for (name, value) in chosenParameters where parameters[name] == .string(value) {
+                parameters[name] = nil
+            }
+            inner["parameters"] = parameters.isEmpty ? nil : .object(parameters)
             fields[block] = inner.isEmpty ? nil : .object(inner)
         }
         return JSONValue.object(fields).additions(to: shown) == nil
@@ -103,16 +95,17 @@ extension ContainerDifference {
 
     var isPostgres: Bool { if case .postgres = spec.role { true } else { false } }
 
-    /// The version of a member's data wins over it. An etcd that works needs no other way to its peers.
-    private func isWithoutEffect(_ key: String) -> Bool {
-        if case .etcd = spec.role, key == "NO_PROXY" {
-            return spec.environment[key] == DeclaredText("*")
-        }
-        return key == Spilo.variables.version && isPostgres
+    private var chosenParameters: [String: String] {
+        MemberParameters(label: spec.labels[MemberParameters.label] ?? "").values
     }
 
-    /// Patroni learns of new ones from etcd itself: the list is for its start. One that left must go from
-    /// its file: another cluster's etcd may come to answer there.
+    /// The version of a member's data takes precedence over this variable.
+    private func isWithoutEffect(_ key: String) -> Bool {
+        key == Spilo.variables.version && isPostgres
+    }
+
+    /// A member that was created manually cannot reload its list, and Patroni learns of new etcd members from etcd
+    /// itself. An address that left must go, because another cluster's etcd may come to answer there.
     private func knowsMost(_ shown: ObservedText, _ wanted: ResolvedText) -> Bool {
         guard isPostgres, let text = shown.reveal() else { return false }
         let (known, hosts) = (Self.hosts(text), Self.hosts(wanted.reveal()))
@@ -122,7 +115,7 @@ extension ContainerDifference {
                 Endpoint(written: $0, orPort: ContainerPort.etcdClient)?.isOfOwnServer == true
             }
         }
-        return known.isSubset(of: hosts) && known.count * 2 > hosts.count
+        return !isOurs && known.isSubset(of: hosts) && known.count * 2 > hosts.count
     }
 
     /// Spilo reads `"a:1","b:1"`, `'a:1','b:1'` and `a:1,b:1` as one list.
@@ -158,8 +151,7 @@ extension ContainerDifference {
 
     /// An old SPILO_CONFIGURATION without its password.
     private func configuration(_ value: String) -> String {
-        let text = OnlyForNewContainers.removed(
-            from: PatroniLogin.masked(spiloConfiguration: value), always: true)
+        let text = PatroniLogin.masked(spiloConfiguration: value)
         return SecretLooks.suggested(by: text) ? "(another value)" : text
     }
 }

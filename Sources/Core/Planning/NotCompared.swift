@@ -38,6 +38,12 @@ extension Draft {
                 Reading<Void>.unreachable(reason),
                 toCompare: "the configuration file of \(container.service)")
         }
+        if observed.nodes.values.contains(where: { $0.value?.hasPartialDigests == true }) {
+            advise(
+                code: .observationOutdated,
+                "an earlier version of Matriarch saved this observation, so manual edits to compose.yaml and the"
+                    + " env files were not compared. To compare them, run matriarch observe again")
+        }
         guard let leader = situation.health.leader else { return }
         // Patroni's configuration says what it was told, and only PostgreSQL knows what is in force. A live plan that
         // did not query PostgreSQL has no use for its parameters.

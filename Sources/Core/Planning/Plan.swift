@@ -99,6 +99,8 @@ package enum Cause: Hashable, Sendable {
     /// It follows from another step or from the cluster's shape: `leads and has to be recreated`.
     case topology(String)
     case leftManifest
+    /// These files or fields differ only because another version of Matriarch rendered them.
+    case changedDefault([String])
 }
 
 extension Cause: CustomStringConvertible {
@@ -108,6 +110,8 @@ extension Cause: CustomStringConvertible {
             "\(field) \(old) → \(new)"
         case .missing(let what), .broken(let what), .topology(let what): what
         case .leftManifest: "no longer in the manifest"
+        case .changedDefault(let names):
+            "this version of Matriarch changed a default: \(names.joined(separator: ", "))"
         }
     }
 }

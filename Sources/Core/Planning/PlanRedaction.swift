@@ -32,7 +32,7 @@ extension Cause {
         case .missing(let text): .missing(own(text))
         case .broken(let text): .broken(own(text))
         case .topology(let text): .topology(own(text))
-        case .leftManifest: self
+        case .leftManifest, .changedDefault: self
         }
     }
 }

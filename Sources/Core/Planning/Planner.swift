@@ -13,11 +13,14 @@ package struct PlanOptions: Sendable {
     /// Without secrets, treats a reference to another secret as another value. That suits a review, but `status`
     /// and `verify` would report drift that may not exist.
     var comparesReferences: Bool
+    /// The SHA-256 of the manifest's file. With it, a plan can tell which differences come from a changed default.
+    package var manifestDigest: String?
 
     package init(
         accepting accepted: Set<Hazard> = [], mayPauseWrites: Bool = true,
-        comparesReferences: Bool = false
+        comparesReferences: Bool = false, manifestDigest: String? = nil
     ) {
+        self.manifestDigest = manifestDigest
         self.comparesReferences = comparesReferences
         self.accepted = accepted
         self.mayPauseWrites = mayPauseWrites
@@ -44,7 +47,6 @@ package enum Planner {
         placement.topology.remember(observed, exposures: isClosing ? [:] : exposures)
         try placement.topology.learnAuthority(
             from: secrets, observed, mayEndFormer: options.accepted.contains(.authority))
-        placement.topology.keepFormerChecks(observed)
         placement.topology.backupKeyring = BackupKeyring(desired, secrets, observed)
         var blueprint = try Blueprint(
             topology: placement.topology, secrets: policy.secrets == .authority ? nil : secrets)
@@ -60,6 +62,7 @@ package enum Planner {
             reachManifest(draft)
             if secrets == nil, options.comparesReferences { draft.planChangedReferences() }
             draft.refuseUnresolvedSecrets()
+            ChangedDefaults(draft).explainSteps()
             Exposures.tell(exposures, areClosed: isClosing, in: draft)
         } else {
             draft.blockers = policy.checks.contains(.servers) ? placement.disputes : []
@@ -171,6 +174,10 @@ extension Topology {
         withStartInterval = Set(nodes.filter { $0.value.knowsStartInterval }.keys)
         namedDatabases = nodes.mapValues(PoolerRoute.namedDatabases).filter { !$0.value.isEmpty }
         kept = FixedAtCreation.all(self, observed)
+        keepsFence =
+            desired.postgres.fence == nil && !desired.postgres.hasOwnWatchdog && members.count == 1
+            && observed.container(members[0].address)?.mounts.hasFence == true
+        memberParameters = MemberParameters.all(self, observed)
         encryption = Encryption(desired, observed)
     }
 
@@ -178,6 +185,5 @@ extension Topology {
     package init(placing desired: Desired, asSeenIn observed: Observed) {
         self = Placement(desired, observed).topology
         remember(observed, exposures: Exposures.find(self, observed))
-        keepFormerChecks(observed)
     }
 }

@@ -76,7 +76,9 @@ package final class Situation {
                     spec: spec, live: container, project: desired.project, key: observed.key,
                     isWithoutSecrets: blueprint.secrets == nil,
                     imageID: node.images[spec.image]?.id,
-                    isOnSingleServer: desired.isSingleNode
+                    isOnSingleServer: desired.isSingleNode,
+                    fenceProgram: observed.activity?[MemberName(address.service.rawValue)]?.value?
+                        .fenceProgram
                 )
                 var changes = difference.changes
                 if !changes.isEmpty, difference.wereTried(changes) {

@@ -94,7 +94,8 @@ extension ProblemCode {
             `postgres.fence: false`, or if `postgres.spiloConfiguration` has a `watchdog` section.
             """,
         remedy: """
-            If members lack the fence, set `postgres.fence: true` and apply. This recreates them one at a time, with \
+            If members lack the fence, run `matriarch apply`; for containers that were created manually, first set \
+            `postgres.fence: true`. This recreates them one at a time, with \
             one switchover. If the fence is not running, the member's log has the reason; the project's directory \
             must be on a file system that allows programs to run. If Patroni has not armed a running fence, switch \
             over to another member, and restart the former leader's container.

@@ -2,7 +2,8 @@ extension ProblemCode {
     static let planNotes = Topic(
         title: "Notes in plans",
         codes: [
-            .containerAdopted, .notInManifest, .changePostponed, .notCompared, .settingLeftInForce,
+            .containerAdopted, .notInManifest, .changePostponed, .notCompared, .observationOutdated,
+            .settingLeftInForce,
             .writePausePostponed,
             .changeHadNoEffect, .plannedWithoutSecrets, .procedureUnfinished,
         ])
@@ -53,6 +54,14 @@ extension ProblemCode {
             If a reading failed, fix the cause that the note names, and plan again. Otherwise, review the plan \
             against the live servers before you apply it.
             """)
+
+    static let observationOutdated = Self(
+        "observation-outdated", "An earlier version saved the observation",
+        cause: """
+            That version left some lines out of its digests of `compose.yaml` and the env files. The plan writes \
+            these files if their containers change, but cannot detect manual edits to them.
+            """,
+        remedy: "Run `matriarch observe` again.")
 
     static let settingLeftInForce = Self(
         "setting-left-in-force", "A setting is still in force after its key was removed",

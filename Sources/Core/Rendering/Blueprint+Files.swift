@@ -8,9 +8,7 @@ extension Blueprint {
         var files: [NodeName: [FileSpec]] = [:]
         for (node, unsorted) in specs {
             let services = unsorted.sorted { $0.service < $1.service }
-            let compose = ComposeText(
-                desired: topology.desired, hasLogging: topology.withLogging.contains(node),
-                hasStartInterval: topology.withStartInterval.contains(node))
+            let compose = ComposeText(desired: topology.desired)
             var own = [
                 FileSpec(
                     path: Project.composePath, content: ResolvedText(compose.text(of: services)),

@@ -4,9 +4,6 @@
 /// become something else than itself, and one state has one text.
 struct ComposeText {
     let desired: Desired
-    /// Whoever keeps the server has decided what docker does with logs.
-    var hasLogging = false
-    var hasStartInterval = false
 
     /// Whether a compose file that Matriarch wrote is for this cluster and its project.
     static func isWritten(_ text: String, for desired: Desired) -> Bool {
@@ -26,11 +23,7 @@ struct ComposeText {
         out.reserveCapacity(1200 * services.count)
         var volumes: [String: String?] = [:]
         for spec in services {
-            Self.write(spec, isAskedOften: hasStartInterval, to: &out)
-            if !hasLogging { out += "    \(OnlyForNewContainers.logging)\n" }
-            if spec.limitsRetransmissions {
-                out += "    \(OnlyForNewContainers.retransmissions)\n"
-            }
+            Self.write(spec, to: &out)
             for mount in spec.mounts {
                 // Another service may mount a member's volume too, and knows of no folder.
                 if case .volume(let name) = mount.source, volumes[name, default: nil] == nil {
@@ -53,7 +46,7 @@ struct ComposeText {
         return out
     }
 
-    private static func write(_ spec: ContainerSpec, isAskedOften: Bool, to out: inout String) {
+    private static func write(_ spec: ContainerSpec, to out: inout String) {
         out += "  \(quote(spec.composeService.rawValue)):\n"
         field("image", spec.image.text, to: &out)
         if let first = spec.entrypoint { out += "    entrypoint: \(list(first))\n" }
@@ -69,19 +62,30 @@ struct ComposeText {
             out += "    ports: \(list(spec.ports.sorted().map(\.description)))\n"
         }
         write(spec.mounts, to: &out)
-        if !spec.networkNames.isEmpty {
-            out += "    \(OnlyForNewContainers.networkNames)\(list(spec.networkNames)) } }\n"
+        let options = spec.options
+        if !options.aliases.isEmpty {
+            out += "    networks: { default: { aliases: \(list(options.aliases)) } }\n"
         }
         mapping("labels", spec.labels.lazy.map { ($0.key, $0.value) }, to: &out)
         if let health = spec.health {
             write(health, to: &out)
-            if isAskedOften { out += "      \(OnlyForNewContainers.startInterval)\n" }
+            if let seconds = options.startInterval {
+                out += "      \(DockerOptions.startIntervalKey): \(seconds)s\n"
+            }
         }
         if let memory = spec.resources.memory { out += "    mem_limit: \(memory.bytes)\n" }
         if let cpus = spec.resources.cpus { out += "    cpus: \"\(cpus)\"\n" }
         if let shared = spec.resources.sharedMemory { out += "    shm_size: \(shared.bytes)\n" }
         if let grace = spec.stopGracePeriod {
             out += "    stop_grace_period: \(duration(grace))\n"
+        }
+        if let logging = options.logging, let size = logging.maxSize, let files = logging.maxFiles {
+            out += "    logging: { driver: \(logging.driver),"
+            out += " options: { max-size: \(quote(size)), max-file: \(quote(files)) } }\n"
+        }
+        if !options.sysctls.isEmpty {
+            let pairs = options.sysctls.map { "\($0): \($1)" }.sorted()
+            out += "    sysctls: { \(pairs.joined(separator: ", ")) }\n"
         }
     }
 

@@ -33,6 +33,10 @@ struct ContainerBuilder {
             spec.environment.merge(added) { own, _ in own }
         }
         spec.labels[ClusterName.label] = desired.name.rawValue
+        if !topology.withLogging.contains(spec.node) { spec.options.logging = .rotating }
+        if spec.health != nil, topology.withStartInterval.contains(spec.node) {
+            spec.options.startInterval = 1
+        }
         for (variable, value) in spec.environment {
             refuseNUL(in: variable, value, of: spec.service)
             // Compose reads no other name from an env file.

@@ -11,8 +11,7 @@ extension Blueprint {
             guard file.isSigned, !declared.contains(path) else { return false }
             switch path {
             case Project.composePath: return kept.isEmpty
-            // A member that keeps its fence cannot start again without the program.
-            case Fence.path: return kept.isEmpty && !topology.members.contains { $0.node == node }
+            case Fence.path: return true
             case SecretReferences.note.path, DeclaredKeys.note.path: return false
             case GivenPasswords.note.path:
                 return !topology.members.contains { $0.node == node }

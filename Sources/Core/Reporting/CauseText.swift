@@ -11,6 +11,7 @@ extension Cause {
         case .broken(let what): .term("broken", text: what)
         case .topology(let what): .term("topology", text: what)
         case .leftManifest: .term("left_manifest")
+        case .changedDefault: .term("changed_default", text: description)
         }
     }
 }

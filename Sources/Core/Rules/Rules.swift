@@ -87,4 +87,6 @@ package enum ReadingNeed: Hashable, Sendable {
     case dataCopy(MemberName, DataCopy.Source, on: NodeName)
     /// Where a PostgreSQL member's container keeps data, whether or not it is running.
     case dataPlaces(ContainerAddress)
+    /// Which manifest was last applied to a server, and which files were changed since.
+    case lastApply(on: NodeName)
 }

@@ -93,7 +93,9 @@ struct ApplyCommand: AsyncParsableCommand {
         let results = await Fleet.map(entries) { entry in
             let (name, secrets) = (entry.desired.name, try await entry.secrets())
             let session = try ActingSession.open(entry.desired)
-            let planning = session.reading.planning(entry.desired, secrets, options: planOptions)
+            var options = planOptions
+            options.manifestDigest = entry.digest
+            let planning = session.reading.planning(entry.desired, secrets, options: options)
             let display = ApplyDisplay(
                 name, accepted: consent.accepted, color: color, tellsEvents: format == .json
             ) { try consent.order(agreement, entry) }

@@ -237,7 +237,7 @@ struct PlanCommand: AsyncParsableCommand {
             let results = await Fleet.map(entries) { entry in
                 let secrets = try await self.secrets(of: entry)
                 let name = entry.desired.name
-                let look = try await self.look(for: entry.desired, secrets, reviewed)
+                let look = try await self.look(for: entry, secrets, reviewed)
                 if let motion = look.transition {
                     let words = "\(name): \(motion); apply would wait for that first"
                     Console.write(words.safeForTerminal + "\n", to: .errors)
@@ -269,7 +269,7 @@ struct PlanCommand: AsyncParsableCommand {
         let seen = saved.observed(for: entry.desired).quotingLogs(
             by: secrets.map { saved.observed.redactor(besides: $0) })
         let look = try await about(saved.cluster) {
-            try Look(entry.desired, secrets, seen, options: planOptions)
+            try Look(entry.desired, secrets, seen, options: planOptions())
         }
         let outcome = told(look, of: entry, secrets, from: saved)
         return [Planned(cluster: saved.cluster, result: .success(outcome))]
@@ -277,9 +277,9 @@ struct PlanCommand: AsyncParsableCommand {
 
     /// - Parameter reviewed: whose servers are asked; `nil`: those of `desired`.
     private func look(
-        for desired: Desired, _ secrets: Secrets?, _ reviewed: [Desired]?
+        for entry: ManifestFiles.Entry, _ secrets: Secrets?, _ reviewed: [Desired]?
     ) async throws -> Look {
-        let options = planOptions
+        let (desired, options) = (entry.desired, planOptions(manifestDigest: entry.digest))
         let servers: ReviewedServers? =
             if let reviewed {
                 try await about(desired.name) {
@@ -310,9 +310,10 @@ struct PlanCommand: AsyncParsableCommand {
         return Planned.Outcome(look: look, told: told, manifest: entry.digest)
     }
 
-    private var planOptions: PlanOptions {
+    private func planOptions(manifestDigest: String? = nil) -> PlanOptions {
         PlanOptions(
-            accepting: accept.hazards, mayPauseWrites: !writes.goOn, comparesReferences: true)
+            accepting: accept.hazards, mayPauseWrites: !writes.goOn, comparesReferences: true,
+            manifestDigest: manifestDigest)
     }
 
     private func clusters() throws -> [ManifestFiles.Entry] {

@@ -76,7 +76,8 @@ struct WatchedServers: WatchedWorld {
 
     var session: PlanningSession {
         servers.reading.planning(
-            entry.desired, secrets, options: PlanOptions(), key: secrets == nil ? nil : key)
+            entry.desired, secrets, options: PlanOptions(manifestDigest: entry.digest),
+            key: secrets == nil ? nil : key)
     }
 
     var renewalSession: PlanningSession? {

@@ -160,7 +160,9 @@ extension World {
         if let grace = spec.stopGracePeriod {
             config["StopTimeout"] = .int(grace.components.seconds)
         }
-        if let health = spec.health { config["Healthcheck"] = Self.healthCheck(health) }
+        if let health = spec.health {
+            config["Healthcheck"] = Self.healthCheck(health, spec.options)
+        }
         return .object([
             "Id": .string(container.id), "Image": .string(Self.imageID(spec.image)),
             "Created": .string(Self.rfc3339(container.createdAt)),
@@ -173,6 +175,7 @@ extension World {
                     "\(base.project.name)_default": .object([
                         "IPAddress": .string(container.isRunning ? container.address : ""),
                         "IPPrefixLen": .int(container.isRunning ? 24 : 0),
+                        "Aliases": .array(spec.options.aliases.map { .string($0) }),
                     ])
                 ])
             ]),
@@ -229,10 +232,17 @@ extension World {
         // Compose counts them with 32 bits.
         host["NanoCpus"] = .int(spec.resources.cpus.map { Int64(Float($0) * 1e9) } ?? 0)
         host["ShmSize"] = .int(spec.resources.sharedMemory?.bytes ?? 64 << 20)
+        host["Sysctls"] = .object(spec.options.sysctls.mapValues { .string($0) })
+        let logging = spec.options.logging
+        let limits = ["max-size": logging?.maxSize, "max-file": logging?.maxFiles]
+        host["LogConfig"] = .object([
+            "Type": .string(logging?.driver ?? "json-file"),
+            "Config": .object(limits.compactMapValues { $0.map { .string($0) } }),
+        ])
         return .object(host)
     }
 
-    private static func healthCheck(_ check: HealthCheck) -> JSONValue {
+    private static func healthCheck(_ check: HealthCheck, _ options: DockerOptions) -> JSONValue {
         func nanoseconds(_ duration: Duration) -> JSONValue {
             .int(
                 duration.components.seconds * 1_000_000_000
@@ -242,6 +252,7 @@ extension World {
             "Test": .array(check.test.map { .string($0) }),
             "Interval": nanoseconds(check.interval), "Timeout": nanoseconds(check.timeout),
             "Retries": .int(Int64(check.retries)), "StartPeriod": nanoseconds(check.startPeriod),
+            "StartInterval": nanoseconds(.seconds(options.startInterval ?? 0)),
         ])
     }
 

@@ -166,6 +166,6 @@ extension ObservedContainer {
             sharedMemory: wanted.sharedMemory ?? .mebibytes(64),
             stopTimeout: spec.stopGracePeriod.map { Int($0.components.seconds) },
             createdAt: 100, startedAt: 100, networks: [desired.project.network],
-            serviceInCompose: spec.serviceInCompose)
+            serviceInCompose: spec.serviceInCompose, options: spec.options)
     }
 }

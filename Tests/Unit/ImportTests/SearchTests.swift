@@ -312,7 +312,7 @@ import Testing
         #expect(
             manifest.notes.contains { $0.contains("stops working with db-1") } == (dnsName == nil))
         // A gateway answered 502 while its own instance was down, although two others ran.
-        let routes = GatewayRoutes(desired: desired, node: "db-2", hasChecks: true).text(
+        let routes = GatewayRoutes(desired: desired, node: "db-2").text(
             encryption: "")
         let peers = routes.split(separator: "\n").drop { $0 != "backend peers_rest" }.dropFirst()
             .prefix { $0.hasPrefix(" ") }.filter { $0.hasPrefix("  server ") }

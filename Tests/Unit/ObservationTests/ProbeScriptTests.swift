@@ -323,6 +323,10 @@ import Testing
         try place.write("services:\n", "compose.yaml", mode: 0o644)
         #expect(try version() == "2.26.1-4")
         try place.write("# \(FileSpec.signature) for cluster app.\n", "compose.yaml", mode: 0o644)
+        // A newer compose may support the start interval that this file lacks.
+        #expect(try version() == "2.26.1-4")
+        try place.write(
+            "# \(FileSpec.signature)\n      start_interval: 1s\n", "compose.yaml", mode: 0o644)
         #expect(try version() == "present")
     }
 

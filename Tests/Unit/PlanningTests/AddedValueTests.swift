@@ -66,30 +66,8 @@ import Testing
             ])
     }
 
-    /// Behind a proxy, checks of earlier versions ask the proxy for 127.0.0.1 and never hold.
-    @Test("a health check of earlier versions differs only where docker gives containers a proxy")
-    func formerHealthCheck() throws {
-        for kind in [SupabaseKind.auth, .realtime] {
-            for hasToken in [false, true] {
-                var spec = spec
-                let test = try #require(
-                    Probe(kind: kind, port: 9999, hasToken: hasToken).test("/health"))
-                spec.health = HealthCheck(test: test)
-                var made = try container()
-                made.healthCheck = made.brought?.healthCheck
-                made.healthCheck?.test = Probe.formerly(test)
-                #expect(made.healthCheck?.test.contains { $0.contains("proxy") } == false)
-                #expect(changes(made, spec) == [])
-                for name in ["HTTP_PROXY", "http_proxy"] {
-                    made.environment[name] = .plain(Secret("http://192.0.2.9:3128"))
-                }
-                #expect(changes(made, spec).count == 1)
-            }
-        }
-    }
-
     /// Behind a proxy a new etcd never had a leader: its members asked each other through the proxy.
-    @Test("members of Postgres and etcd that run restart for no way past a proxy; new ones have it")
+    @Test("an etcd member that would use docker's proxy is recreated")
     func waysOfMembers() throws {
         var world = try converged()
         let proposal = try Planner.propose(
@@ -99,17 +77,6 @@ import Testing
         world.change(container: "etcd-1", on: "node-1") {
             $0.environment["NO_PROXY"] = .plain(Secret("localhost"))
         }
-        world.change(container: "etcd-2", on: "node-2") { $0.environment["NO_PROXY"] = nil }
-        world.change(container: "postgres-1", on: "node-1") {
-            let test = $0.healthCheck?.test ?? []
-            $0.healthCheck?.test = Probe.formerly(test)
-            $0.health = .unhealthy
-            for name in ["HTTP_PROXY", "http_proxy"] {
-                $0.environment[name] = .plain(Secret("http://192.0.2.9:3128"))
-            }
-        }
-        #expect(try world.plan().steps == [])
-        world.desired.etcd.environment["NO_PROXY"] = "10.0.0.0/8"
         #expect(try world.plan().steps.contains { $0.id == "recreate:etcd-1@node-1" })
     }
 
@@ -231,16 +198,13 @@ import Testing
     }
 
     /// The plan after the very first apply was not empty.
-    @Test("a default that the service's image has too changes nothing", arguments: [true, false])
-    func port(isInCompose: Bool) throws {
+    @Test("a default that the service's image has too changes nothing")
+    func port() throws {
         var meta = Service(
             name: "meta", kind: .meta, nodes: ["node-1"], image: ImageReference("m:1"))
         meta.addDefaults(of: .meta, knowing: [])
         var world = World.three { $0.services = [meta] }
-        // Older versions took it for missing, and wrote the file without it.
-        if !isInCompose { world.desired.services[0].environment["PG_META_PORT"] = nil }
         try world.observeConverged()
-        world.desired.services = [meta]
         world.change(container: "meta", on: "node-1") { container in
             container.environment["PG_META_PORT"] = nil
             var image = ImageDefaults()

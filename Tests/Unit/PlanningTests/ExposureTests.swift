@@ -22,7 +22,7 @@ extension World {
     /// Three servers as they were made then.
     private func open() throws -> World {
         var world = try converged()
-        var topology = Placement(world.desired, world.observed).topology
+        var topology = Topology(placing: world.desired, asSeenIn: world.observed)
         for node in world.desired.nodes {
             for container in world.observed.nodes[node.name]?.value?.containers ?? [] {
                 topology.exposures[ContainerAddress(container.service, on: node.name)] = Exposure(
@@ -133,7 +133,7 @@ extension World {
             $0.haproxy?.nodes = ["node-1"]
         }
         try world.observeConverged()
-        var topology = Placement(world.desired, world.observed).topology
+        var topology = Topology(placing: world.desired, asSeenIn: world.observed)
         for container in world.observed.nodes["node-1"]?.value?.containers ?? [] {
             topology.exposures[ContainerAddress(container.service, on: "node-1")] = Exposure(
                 ports: [], takesPlain: true)
@@ -196,7 +196,7 @@ extension World {
     func falseStays() throws {
         var world = World.three { $0.postgres.environment["ALLOW_NOSSL"] = "false" }
         try world.observeConverged()
-        var topology = Placement(world.desired, world.observed).topology
+        var topology = Topology(placing: world.desired, asSeenIn: world.observed)
         for member in topology.members {
             topology.exposures[member.address] = Exposure(ports: [], takesPlain: true)
         }

@@ -2,29 +2,11 @@
 import Testing
 
 @Suite("The fence") struct FenceTests {
-    /// A cluster as a version without the fence left it.
+    /// A cluster that was applied with `fence: false`, after that line was removed.
     private func unfenced() throws -> World {
-        var world = try converged()
-        func older(_ text: ObservedText) -> ObservedText {
-            guard let value = text.reveal() else { return text }
-            let entries = [
-                Fence.watchdogEntry, Fence.watchdogEntry.replacing("\"", with: "\\\""),
-                "      \(Fence.composeLine)\n",
-            ]
-            return ObservedText(entries.reduce(value) { $0.replacing($1, with: "") })
-        }
-        for node in world.desired.nodes.map(\.name) {
-            world.change(node) { (server: inout ObservedNode) in
-                server.files[Fence.path] = nil
-                for (path, file) in server.files {
-                    server.files[path]?.content = older(file.content)
-                }
-                for (index, container) in server.containers.enumerated() {
-                    server.containers[index].mounts = container.mounts.withoutFence
-                    server.containers[index].environment = container.environment.mapValues(older)
-                }
-            }
-        }
+        var world = World.three { $0.postgres.fence = false }
+        try world.observeConverged()
+        world.desired.postgres.fence = nil
         return world
     }
 
@@ -38,33 +20,53 @@ import Testing
         Set(plan.steps.map(\.id.rawValue).filter { $0.hasPrefix("recreate:") })
     }
 
-    @Test("is not added to running members, and verify names them")
+    /// The plan was empty, although verify reported the missing fence.
+    @Test("is the default for running members too")
     func runningMembers() throws {
         let world = try unfenced()
-        #expect(try world.plan().steps.isEmpty)
+        let plan = try world.plan()
+        #expect(recreated(by: plan).count == 3)
+        #expect(written(by: plan, on: "node-2") == ["compose.yaml", "fence/run"])
+        let step = try #require(plan.steps.first { $0.id == "recreate:postgres-2" })
+        #expect(step.causes == [.field("fence", from: "off", to: "on")] && step.impacts == [])
         let check = try #require(try world.look().fenceCheck)
         #expect(check.verdict == .broken)
         #expect(check.measured == "no fence on postgres-1, postgres-2, postgres-3")
-        #expect(
-            check.remedy
-                == "set postgres.fence: true and apply, which recreates those members one at a time"
-        )
+        #expect(check.remedy == "run matriarch apply, which recreates those members one at a time")
     }
 
-    @Test(
-        "comes with its program and Patroni's settings whenever members are recreated",
-        arguments: [true, false])
-    func recreation(isDeclared: Bool) throws {
+    @Test("is added to members that were created manually only if it is declared")
+    func adoptedMembers() throws {
         var world = try unfenced()
-        if isDeclared {
-            world.desired.postgres.fence = true
-        } else {
-            world.desired.postgres.resources.sharedMemory = .mebibytes(4096)
+        for index in 1...3 {
+            world.change(container: ServiceName("postgres-\(index)"), on: NodeName("node-\(index)"))
+            {
+                $0.managedBy = nil
+            }
         }
-        let plan = try world.plan()
-        #expect(recreated(by: plan).count == 3)
+        #expect(try recreated(by: world.plan()).isEmpty)
+        world.desired.postgres.fence = true
+        #expect(try recreated(by: world.plan()).count == 3)
+    }
+
+    @Test("stays on the last member unless it is switched off, because removing it is an outage")
+    func lastMember() throws {
+        var world = try converged()
+        world.desired.postgres.replicas = 0
+        world.desired.postgres.members.removeAll { $0.name != "postgres-1" }
+        #expect(try recreated(by: world.plan()).isEmpty)
+        world.desired.postgres.fence = false
+        #expect(try recreated(by: world.plan()) == ["recreate:postgres-1"])
+    }
+
+    @Test("takes its program along when it is removed")
+    func removal() throws {
+        var world = try converged()
+        world.desired.postgres.fence = false
+        let steps = try world.plan().steps
         #expect(
-            written(by: plan, on: "node-2") == ["compose.yaml", "env/postgres-2.env", "fence/run"])
+            steps.last { $0.id == "remove-files:node-2" }?.action
+                == .files(.remove, [Fence.path], on: "node-2"))
     }
 
     @Test("gets its program back, without which the container cannot start")
@@ -76,13 +78,25 @@ import Testing
         #expect(written(by: plan, on: "node-2") == ["fence/run"])
     }
 
-    @Test("keeps a program of another version until the compose file changes")
-    func olderProgram() throws {
+    /// Any content of the file counted as current.
+    @Test("gets the current program, and a member that has mounted another one is recreated")
+    func otherProgram() throws {
         var world = try converged()
-        world.change("node-2") { (server: inout ObservedNode) in
-            server.files[Fence.path] = ObservedFile("# \(FileSpec.signature)\nolder", mode: 0o755)
+        func mount(_ digest: String) {
+            world.observed.activity = [
+                "postgres-2": .known(PostgresActivity(isKnown: true, fenceProgram: digest))
+            ]
         }
-        #expect(try world.plan().steps.isEmpty)
+        mount(Fence.digest)
+        world.change("node-2") { (server: inout ObservedNode) in
+            server.files[Fence.path] = ObservedFile("# \(FileSpec.signature)\n", mode: 0o755)
+        }
+        #expect(try world.plan().steps.map(\.id) == ["write:node-2"])
+        #expect(try written(by: world.plan(), on: "node-2") == ["fence/run"])
+        // Also once the file is current, as after an apply that was interrupted.
+        world = try converged()
+        mount(String(repeating: "0", count: 64))
+        #expect(try world.plan().steps.map(\.id) == ["recreate:postgres-2"])
     }
 
     @Test("is refused for an image that does not start as root")
@@ -95,8 +109,9 @@ import Testing
                     in: [Spilo.variables.root: ObservedText("/")], user: "postgres:postgres")
             }
         }
+        world.desired.postgres.fence = false
         #expect(try world.plan().blockers.isEmpty)
-        world.desired.postgres.fence = true
+        world.desired.postgres.fence = nil
         #expect(try world.plan().blockers.map(\.seen) == ["\(image) starts as the user postgres"])
     }
 

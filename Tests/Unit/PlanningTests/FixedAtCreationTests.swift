@@ -165,10 +165,14 @@ import Testing
         other.desired.postgres.walPath = nil
         other.desired.etcd.dataPath = nil
         #expect(try other.plan().steps.isEmpty)
+        #expect(
+            try other.plan().notes.filter { $0.code == .dataPathNotApplied }.map { "\($0)" }.first
+                == "postgres.dataPath is not set, but the existing data of postgres-1, postgres-2, postgres-3 stays on"
+                + " its own disk. To move postgres-1, see docs/disks.md")
     }
 
     /// An account is found by its `aud`: with another one nobody could log in any more.
-    @Test("a service that runs without a variable of ours must not get it by a newer program")
+    @Test("a running service gets every default, except one that decides where its data is found")
     func service() throws {
         var auth = Service(
             name: "auth", kind: .auth, nodes: ["node-1"], image: ImageReference("s:1"))
@@ -178,12 +182,12 @@ import Testing
         auth.addDefaults(of: .auth, knowing: [])
         #expect(auth.environment["GOTRUE_JWT_AUD"] == "authenticated")
         world.desired.services = [auth]
-        #expect(try world.plan().steps.isEmpty)
-        // Made anew, one without a volume would lose its files.
-        world.change(container: "auth", on: "node-1") { $0.state = .exited }
-        #expect(try world.plan().steps.map(\.id) == ["start:auth@node-1"])
-        // With another image it is made anew, and gets what does not change its data.
-        world.desired.services[0].image = ImageReference("s:2")
+        let step = try #require(try world.plan().steps.first { $0.id == "recreate:auth@node-1" })
+        #expect(
+            step.impacts.contains {
+                $0.text == "auth gets Matriarch's default for GOTRUE_JWT_ADMIN_ROLES"
+            })
+        #expect(!step.impacts.contains { $0.kind == .unknown })
         var spec = try propose(world).blueprint.spec(ContainerAddress("auth", on: "node-1"))
         #expect(spec?.environment["GOTRUE_JWT_AUD"] == nil)
         #expect(spec?.environment["GOTRUE_JWT_ADMIN_ROLES"] != nil)
@@ -220,7 +224,7 @@ import Testing
 
     private func buffers(_ proposal: Look) -> [String?] {
         proposal.topology.members.map {
-            proposal.topology.kept[$0.name.service]?.parameters["shared_buffers"]
+            proposal.topology.memberParameters[$0.name]?.values["shared_buffers"]
         }
     }
 
@@ -244,40 +248,27 @@ import Testing
         let limited = world(1) { $0.postgres.resources.memory = .mebibytes(4000) }
         #expect(try buffers(propose(limited)) == [nil, nil, nil])
 
-        // They keep it, whatever the server has later.
+        // The share follows the server's memory, but not the small changes that a new kernel brings.
         var made = world(1)
         try made.observed.place(propose(made).blueprint)
-        for node in made.desired.nodes.map(\.name) {
-            made.change(node) { $0.memory = .mebibytes(8000) }
-        }
+        made.change("node-1") { $0.memory = .mebibytes(23_900) }
         #expect(try buffers(propose(made)) == ["2000MB", "2000MB", "2000MB"])
+        made.change("node-1") { $0.memory = .mebibytes(12_000) }
+        #expect(try buffers(propose(made)) == ["1000MB", "1000MB", "1000MB"])
         var limitedLater = made
         limitedLater.desired.postgres.resources.memory = .mebibytes(16_000)
         #expect(try buffers(propose(limitedLater)) == [nil, nil, nil])
-
-        // Those that an older version made do not, and are told of.
-        func greed(_ world: World) throws -> [String] {
-            try world.plan().notes.filter { $0.code == .memoryOvercommitted }.map(\.line)
-        }
-        made.change("node-1") { $0.memory = .mebibytes(24_000) }
-        #expect(try greed(made).isEmpty)
-        for member in ["postgres-1", "postgres-2", "postgres-3"] {
-            made.change(container: ServiceName(member), on: "node-1") { $0.labels = [:] }
-        }
-        #expect(try greed(made).count == 1)
-        made.desired.postgres.resources.memory = .mebibytes(4000)
-        #expect(try greed(made).isEmpty)
     }
 
     @Test("of a container's label nothing must be taken that is not ours")
     func label() {
-        let kept = FixedAtCreation(
+        let kept = MemberParameters(
             label: #"""
                 {"shared_buffers": "2000MB", "archive_command": "rm -rf /",
                 "bg_mon.listen_address": "0.0.0.0', x='"}
                 """#)
-        #expect(kept.parameters == ["shared_buffers": "2000MB"])
-        #expect(FixedAtCreation(label: "no JSON").parameters.isEmpty)
-        #expect(FixedAtCreation(label: kept.labels[FixedAtCreation.label] ?? "") == kept)
+        #expect(kept.values == ["shared_buffers": "2000MB"])
+        #expect(MemberParameters(label: "no JSON").values.isEmpty)
+        #expect(MemberParameters(label: kept.labels[MemberParameters.label] ?? "") == kept)
     }
 }

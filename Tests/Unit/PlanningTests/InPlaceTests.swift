@@ -87,45 +87,7 @@ import Testing
     }
 }
 
-/// What people have was made by older versions of this program.
-@Suite("Upgrades of the program") struct UpgradeTests {
-    @Test("what only newer versions write must change nothing on a cluster that runs")
-    func additions() throws {
-        var world = try converged()
-        let everything = world.observed
-        var topology = Placement(world.desired, Observed.empty(world.desired.nodes.map(\.name)))
-            .topology
-        topology.majorVersion = 17
-        let older = try Blueprint(topology: topology, secrets: world.secrets)
-        world.observed.place(older)
-        for node in world.desired.nodes.map(\.name) {
-            world.change(node) { shown in
-                for index in shown.containers.indices {
-                    shown.containers[index].environment = shown.containers[index].environment
-                        .mapValues { text in
-                            guard case .plain(let value) = text else { return text }
-                            return ObservedText(OnlyForNewContainers.removed(from: value.reveal()))
-                        }
-                }
-                for (path, file) in shown.files {
-                    guard case .plain(let text) = file.content else { continue }
-                    let old = OnlyForNewContainers.removed(
-                        from: text.reveal().replacing(
-                            "    \(OnlyForNewContainers.logging)\n", with: ""))
-                    #expect(!old.contains("create_replica") && !old.contains("logging"))
-                    shown.files[path]?.content = ObservedText(old)
-                }
-            }
-        }
-        #expect(world.observed != everything)
-        #expect(try world.plan().steps.isEmpty)
-        // And what changes besides is still loaded.
-        world.desired.postgres.tags = ["clonefrom": .bool(true)]
-        #expect(
-            try world.plan().steps.filter { !$0.id.rawValue.hasPrefix("write:") }
-                .allSatisfy { $0.id.rawValue.hasPrefix("reload:") })
-    }
-
+@Suite("Log rotation") struct LogRotationTests {
     @Test("a server whose docker is told what to do with logs must keep that")
     func logging() throws {
         var world = World.three()

@@ -3,32 +3,6 @@ import Testing
 
 @Suite("What the database lets through")
 struct SpiloUsersTests {
-    /// Members that were made with them would all have been recreated by an upgrade of the program.
-    @Test("a member that still has the admin user's variables is not recreated for them")
-    func retiredVariables() throws {
-        var world = try converged()
-        for number in 1...3 {
-            world.change(
-                container: ServiceName("postgres-\(number)"), on: NodeName("node-\(number)")
-            ) {
-                $0.environment["PGUSER_ADMIN"] = ObservedText("admin")
-                $0.environment["PGPASSWORD_ADMIN"] = ObservedText("s3cret-admin")
-            }
-        }
-        let plan = try world.plan()
-        #expect(plan.steps == [] && plan.blockers == [])
-        // Their files lose them, which nothing that runs reads.
-        world.change("node-1") {
-            $0.files["env/postgres-1.env"] = ObservedFile(
-                "# \(FileSpec.signature)\nPGPASSWORD_ADMIN=x\n", mode: 0o600)
-        }
-        #expect(try world.plan().steps.map(\.id) == ["write:node-1"])
-        world.change(container: "postgres-2", on: "node-2") {
-            $0.environment["PGPASSWORD_OTHER"] = ObservedText("x")
-        }
-        #expect(try world.plan().steps.contains { $0.id == "recreate:postgres-2" })
-    }
-
     /// The owner could not log in: the database had `&amp;`.
     @Test("a new cluster gets no password that Spilo would change; a running one goes on with it")
     func escapedPasswords() throws {
@@ -135,8 +109,10 @@ struct SpiloUsersTests {
         #expect(try world.plan().steps == [])
         world.desired.services[0].kind = .realtime
         #expect(
-            try world.plan().steps.first?.causes.first?.description.hasPrefix(
-                "the schema, roles and publication for the realtime service are missing") == true)
+            try world.plan().steps.first { $0.id == "database:crm" }?.causes.first?.description
+                .hasPrefix(
+                    "the schema, roles and publication for the realtime service are missing")
+                == true)
         world.desired.services[0].kind = .rest
         let first = second.replacing(#""revision":2"#, with: #""revision":1"#)
         world.change("node-1") { $0.files[path] = ObservedFile(first, mode: marker.mode) }

@@ -23,30 +23,4 @@ import Testing
             #expect(try world { $0.composeVersion = version }.plan().blockers.isEmpty)
         }
     }
-
-    /// Compose before 2.24 refused the whole file, whatever was started by it.
-    @Test("a file of an older version must be written anew before a container is made by it")
-    func olderFile() throws {
-        var world = try converged()
-        let path = Project.composePath
-        let file = try #require(world.observed.nodes["node-1"]?.value?.files[path])
-        guard case .plain(let text) = file.content else {
-            Issue.record("the file is no text")
-            return
-        }
-        let older = text.reveal().replacing(
-            #"- "env/etcd-1.first-start.env""#,
-            with: #"- { path: "env/etcd-1.first-start.env", required: false }"#)
-        #expect(older != text.reveal())
-        world.change("node-1") { $0.files[path] = ObservedFile(older, mode: file.mode) }
-        // What runs does not need it.
-        #expect(try world.plan().steps == [])
-        world.change(container: "haproxy", on: "node-2") { $0.image = ImageReference("other:1") }
-        #expect(try !world.plan().steps.contains { $0.id == "write:node-1" })
-        world.change("node-1") { $0.containers.removeAll { $0.service == "haproxy" } }
-        #expect(
-            try world.plan().steps.first { $0.id == "write:node-1" }?.causes == [
-                .field(path, from: "(another wording)", to: "as declared")
-            ])
-    }
 }

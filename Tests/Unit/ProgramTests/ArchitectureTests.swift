@@ -158,6 +158,8 @@ struct ArchitectureTests {
             "Core/Planning/Draft+Dropped.swift", "Core/Planning/PlanRedaction.swift",
             // Adds a hazard that depends on the whole plan.
             "Core/Planning/UnfinishedWork.swift",
+            // Adds a reason that depends on the whole plan.
+            "Core/Planning/ChangedDefaults.swift",
         ]
         let edit =
             #/\bsteps\[\w+\]\.\w+(\.\w+\(| \+?= )|\bsteps\.(insert|remove)|\bdraft\.steps = /#

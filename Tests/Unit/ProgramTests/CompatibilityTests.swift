@@ -116,7 +116,7 @@ struct CompatibilityTests {
 
     /// Outputs that have no schema, each with all it may have.
     private func addUnpublished(to surface: inout Surface) throws {
-        let looks = try looks(of: "c4a6119") + looks(of: "715f83b")
+        let looks = try looks(of: "cd3f5436")
         let statuses = looks.map { ClusterStatus($0) }
         let desired = looks[0].topology.desired
         var sight = WatchSight(desired.name)

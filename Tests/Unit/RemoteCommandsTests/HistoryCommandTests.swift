@@ -40,6 +40,38 @@ struct HistoryCommandTests {
             ])
     }
 
+    @Test(
+        "the last apply of the manifest is found behind later operations, by the server's clock",
+        arguments: Shell.different)
+    func lastApply(shell: Shell) throws {
+        func read() throws -> LastApply? {
+            let question = LastApply.question(
+                about: ["state/.history.lock", "gone"], in: project, on: "n-1")
+            let answer = try shell.run(question.script.get())
+            #expect(answer.status == 0)
+            return LastApply(Array(answer.output.utf8))
+        }
+        func add(_ step: String, manifest: String, minute: Int, outcome: String = "completed")
+            throws
+        {
+            let line = JSONValue.object([
+                "manifest_sha256": .string(manifest), "outcome": .string(outcome),
+                "ended_at": .string("2001-01-01T10:\(minute):00Z"),
+                "steps": .array([.object(["id": .string(step)])]),
+            ])
+            #expect(try shell.run(HistoryCommands.append(line, in: project).script) == quiet)
+        }
+        #expect(try read() == nil)
+        try add("write:n-1", manifest: "applied", minute: 10)
+        try add("restart:postgres-1", manifest: "edited", minute: 30)
+        let apply = try #require(try read())
+        #expect(apply.manifest == "applied" && apply.rendering == nil)
+        let now = try #require(apply.changedAt["state/.history.lock"])
+        #expect(abs(now - 1200 - apply.endedAt) < 60 && apply.changedAt.count == 1)
+        try add("write:n-1", manifest: "edited", minute: 40, outcome: "stopped")
+        #expect(try read() == nil)
+    }
+
     /// `cat` stands for what a person runs.
     private func noted() throws -> Script {
         let record = CommandRecord(

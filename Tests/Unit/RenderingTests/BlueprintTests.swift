@@ -166,11 +166,11 @@ struct BlueprintTests {
         let environment = try environment("postgres-1", on: "hil-1", of: blueprint)
         #expect(
             environment["SPILO_CONFIGURATION"]
-                == #"{"postgresql":{"basebackup":[{"checkpoint":"fast"}],\#(OnlyForNewContainers.hookEntry)"connect_address":"#
+                == #"{"postgresql":{"basebackup":[{"checkpoint":"fast"}],"before_stop":"\#(LogicalConsumers.hook)","connect_address":"#
                 + #""postgres-1:5432","create_replica_method":["basebackup"],"parameters":{"shared_buffers":"1GB"},"pg_hba":"#
                 + #"["local all all trust"]},"restapi":{"authentication":{"password":"rest-S3","username":"patroni"},"#
                 + #""connect_address":"elsewhere:1"},"#
-                + #""tags":{"clonefrom":true}\#(Fence.watchdogEntry)}"#)
+                + #""tags":{"clonefrom":true},"watchdog":\#(Fence.watchdog.canonicalText)}"#)
     }
 
     /// Spilo's own copy of the leader waits for the archive, and the first apply waited with it.
@@ -223,8 +223,11 @@ struct BlueprintTests {
         let spec = try #require(blueprint.spec(ContainerAddress("postgres-1", on: "node-1")))
         let text = try #require(spec.environment["SPILO_CONFIGURATION"])
         #expect(
-            text.description == #"{"postgresql":{"connect_address":"10.0.0.1:5433"},"restapi":"#
-                + #"{"authentication":"(sensitive)","connect_address":"10.0.0.1:8008"}}"#)
+            text.description
+                == #"{"postgresql":{"basebackup":[{"checkpoint":"fast"}],"before_stop":"\#(LogicalConsumers.hook)","#
+                + #""connect_address":"10.0.0.1:5433","create_replica_method":["basebackup"]},"restapi":"#
+                + #"{"authentication":"(sensitive)","connect_address":"10.0.0.1:8008"},"#
+                + #""watchdog":\#(Fence.watchdog.canonicalText)}"#)
         #expect(text.isSensitive)
     }
 

@@ -93,16 +93,12 @@ struct ComposeTests {
     }
 
     /// Compose before 2.24 refused the whole file, and nothing could be made.
-    @Test("files of first-start settings must be given by their names, and be the same as before")
+    @Test("files of first-start settings must be given by their names")
     func firstStartFiles() throws {
         let files = try Blueprint(topology: Fixture.singleNode, secrets: Fixture.secrets)
             .files["hil-1"]
         let text = try #require(files?.first { $0.path == "compose.yaml" }).content.reveal()
         #expect(text.contains("      - \"env/etcd.first-start.env\"\n"))
-        let older = text.replacing(
-            "- \"env/etcd.first-start.env\"",
-            with: "- { path: \"env/etcd.first-start.env\", required: false }")
-        #expect(older != text && FileSpec.meaning(of: older) == FileSpec.meaning(of: text))
     }
 
     @Test(

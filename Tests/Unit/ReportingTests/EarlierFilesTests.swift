@@ -11,10 +11,14 @@ struct EarlierFilesTests {
     static let releases: [String] = {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: place.path)) ?? []
         let found = names.filter {
-            FileManager.default.fileExists(atPath: "\(place.path)/\($0)/plan.json")
+            FileManager.default.fileExists(atPath: "\(place.path)/\($0)/cluster.yaml")
         }
         return Set(found + ["c4a6119", "715f83b", "cd3f5436"]).sorted()
     }()
+    /// The releases of which an observation, a plan and a project directory are kept.
+    static let observedReleases = releases.filter {
+        FileManager.default.fileExists(atPath: "\(place.path)/\($0)/observation.json")
+    }
     /// The releases that were recorded with a built image, a key rotation and the record of `destroy`.
     static let recentReleases = releases.filter {
         !["c4a6119", "715f83b", "150c40b8"].contains($0)
@@ -52,11 +56,10 @@ struct EarlierFilesTests {
         var observed = saved.observed
         guard let name = observed.nodes.keys.min(), case .known(var node) = observed.nodes[name]
         else { return observed }
-        // Files with private keys are not recorded, so the observation's digests stand for them.
+        // The observation's digests stand for the files that are not kept, such as private keys and programs.
         for (path, file) in node.files where !path.hasSuffix(".pem") {
-            let content =
-                try (try? text(release, "project/root-only/\(path)"))
-                ?? text(release, "project/\(path)")
+            let texts = ["project/root-only", "project"].map { try? text(release, "\($0)/\(path)") }
+            guard let content = texts.compactMap(\.self).first else { continue }
             node.files[path] = ObservedFile(content, mode: file.mode)
         }
         observed.nodes[name] = .known(node)
@@ -75,11 +78,7 @@ struct EarlierFilesTests {
         return try #require(manifest.clusters.first)
     }
 
-    /// The first release was recorded on staged servers, which show every secret as a placeholder.
     private func secrets(_ release: String, of desired: Desired) throws -> Secrets {
-        guard release != "c4a6119" else {
-            return Secrets(desired.secrets.mapValues { _ in Secret("(sensitive)") })
-        }
         let lines = try text(release, "secrets.env").split(separator: "\n")
         return Secrets(
             try desired.secrets.mapValues { source in
@@ -108,28 +107,20 @@ struct EarlierFilesTests {
 
     /// The steps that this version plans for a cluster that a release left. CHANGELOG.md explains each.
     private static let upgradeSteps: [String: [StepID]] = [
-        // Health checks in compose.yaml go past a proxy. Realtime is let in by newer minor versions of
-        // Postgres. Readers leave replicas that do not stream.
-        "c4a6119": [
-            "write:db-1", "write:db-2", "write:db-3", "database:orders", "reload:haproxy@db-1",
-            "reload:haproxy@db-2",
-        ],
-        // The backup scripts are replaced, the pooler's lookup function is secured, and PgBouncer gets its
-        // limits and stops ignoring `options`. The firewall closes direct routes to restored copies.
-        // After a reload, HAProxy delays new connections while several members appear to be the leader.
-        "715f83b": [
-            "write:node-1", "write:node-2", "write:node-3", "firewall:node-2", "firewall:node-3",
-            "firewall:node-1", "database:crm", "reload:haproxy@node-1", "reload:haproxy@node-2",
-            "reload:haproxy@node-3", "reload:pooler@node-1", "reload:pooler@node-2",
-        ],
-        // The backup scripts are replaced by those that follow the timeline history.
-        "150c40b8": ["write:node-1", "write:node-2", "write:node-3"],
-        "cd3f5436": ["write:node-1", "write:node-2", "write:node-3"],
+        // The backup scripts are replaced, HAProxy gets faster keepalives, and the members get the fence.
+        "cd3f5436": [
+            "write:node-1", "write:node-2", "write:node-3", "reload:haproxy@node-1",
+            "reload:haproxy@node-2", "reload:haproxy@node-3", "recreate:postgres-2",
+            "recreate:postgres-3", "checkpoint:postgres-1", "switchover:postgres-2",
+            "recreate:postgres-1",
+        ]
     ]
 
     /// What is planned here is planned for everybody who upgrades. If it has to be, name the step above, and
     /// say why in CHANGELOG.md.
-    @Test("a newer program must plan nothing for what a release left", arguments: releases)
+    @Test(
+        "the plan for what a release left has only the listed steps, each with a known impact",
+        arguments: observedReleases)
     func upgrade(release: String) throws {
         let desired = try manifest(release, "cluster.yaml")
         let secrets = try secrets(release, of: desired)
@@ -141,9 +132,15 @@ struct EarlierFilesTests {
             look.plan.steps.map(\.id) == Self.upgradeSteps[release] ?? [],
             "\(causes) \(FileChange.all(in: look, secrets))")
         #expect(look.plan.blockers == [])
+        // Only the first server's files are kept, and an old observation does not have the others' settings.
+        let first = look.plan.steps.filter {
+            $0.action.nodeOfDefinition == saved.observed.nodes.keys.min()
+        }
+        #expect(first.flatMap(\.impacts).filter { $0.kind == .unknown } == [])
     }
 
-    @Test("what a release saved must be read whole, and fit the schemas", arguments: releases)
+    @Test(
+        "what a release saved must be read whole, and fit the schemas", arguments: observedReleases)
     func read(release: String) throws {
         let observation = try value(release, "observation.json")
         let again = try SavedObservation(json: text(release, "observation.json")).json()
@@ -163,7 +160,11 @@ struct EarlierFilesTests {
             let event = try JSONText.value(of: line.utf8)
             #expect(try JSONSchema.published("events").faults(of: event) == [])
         }
+    }
 
+    @Test("a release's manifest loads, and its history is read whole", arguments: releases)
+    func history(release: String) throws {
+        _ = try manifest(release, "cluster.yaml")
         let history = try text(release, "project/state/history.jsonl")
         let applies = ApplyHistory(["db-1": Array(history.utf8)])
         #expect(applies.unreadable == [:] && applies.entries.count == 1)

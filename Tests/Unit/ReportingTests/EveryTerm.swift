@@ -144,7 +144,7 @@ extension Scenario {
     static let everyCause: [Cause] = [
         .setting("backups.retention", from: "14 days", to: "7 days"),
         imageChange, .missing("no container"), .broken("exited (137)"), .topology("leads"),
-        .leftManifest,
+        .leftManifest, .changedDefault(["fence"]),
     ]
 
     /// A plan that is no plan, with each term in it once.

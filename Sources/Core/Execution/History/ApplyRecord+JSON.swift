@@ -10,6 +10,7 @@ extension ApplyRecord {
             "step_count": .int(Int64(stepCount)), "who": .string(author.who),
             "actor": author.actor.map { .string($0.text) }, "started_at": .string(startedAt),
             "manifest_sha256": .string(author.manifestDigest),
+            "rendering_sha256": rendering.map { .string($0) },
             "commit": author.commit.map { .string($0) }, "version": .string(author.version),
         ]
         if let ending {
@@ -40,6 +41,7 @@ extension ApplyRecord {
         if case .int(let count) = value["step_count"] { stepCount = max(0, Int(clamping: count)) }
         startedAt = started
         ending = Ending(value)
+        rendering = value["rendering_sha256"]?.string
     }
 }
 

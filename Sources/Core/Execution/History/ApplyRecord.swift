@@ -13,6 +13,8 @@ package struct ApplyRecord: Equatable, Sendable {
     package var startedAt: String
     /// `nil`: it has not ended, or never did.
     package var ending: Ending?
+    /// `Blueprint.rendering(of:)` its manifest; `nil` in records of earlier versions.
+    var rendering: String?
 
     package struct Ending: Equatable, Sendable {
         /// As ISO 8601 in UTC.

@@ -24,14 +24,9 @@ extension DockerAnswer {
         let isUsual = ["-", "_"].contains { name.hasPrefix(project + $0 + service + $0) }
         if !name.isEmpty, !isUsual { extras.unsaid.append("container_name: \(name)") }
 
-        // Compose gives it its service's name, and docker a part of its id.
-        let networks = container["NetworkSettings"]?["Networks"]?.object ?? [:]
-        let id = container["Id"]?.string ?? ""
-        let aliases = Set(networks.values.flatMap { words($0["Aliases"]) }).filter {
-            $0 != service && $0 != name && !id.hasPrefix($0)
-        }
+        let aliases = aliases(container)
         if !aliases.isEmpty {
-            extras.unsaid.append("aliases: [\(aliases.sorted().joined(separator: ", "))]")
+            extras.unsaid.append("aliases: [\(aliases.joined(separator: ", "))]")
         }
 
         for (key, field) in [("user", "User"), ("working_dir", "WorkingDir")] {
@@ -59,6 +54,33 @@ extension DockerAnswer {
         return extras == ContainerExtras() ? nil : extras
     }
 
+    static func options(_ container: JSONValue) -> DockerOptions {
+        let (host, limit) = (container["HostConfig"], 100)
+        let log = host?["LogConfig"]
+        func text(_ value: JSONValue?) -> String? { value?.string?.cut(toBytes: limit) }
+        let interval = container["Config"]?["Healthcheck"]?["StartInterval"]?.integer ?? 0
+        return DockerOptions(
+            logging: text(log?["Type"]).map {
+                DockerOptions.Logging(
+                    driver: $0, maxSize: text(log?["Config"]?["max-size"]),
+                    maxFiles: text(log?["Config"]?["max-file"]))
+            },
+            startInterval: interval > 0 ? interval / 1_000_000_000 : nil,
+            sysctls: (host?["Sysctls"]?.object ?? [:]).compactMapValues(text),
+            aliases: aliases(container))
+    }
+
+    /// Without the names of the service and the container, which compose adds, and docker's part of the ID.
+    private static func aliases(_ container: JSONValue) -> [String] {
+        let service = container["Config"]?["Labels"]?["com.docker.compose.service"]?.string
+        let name = container["Name"]?.string?.drop { $0 == "/" } ?? ""
+        let networks = container["NetworkSettings"]?["Networks"]?.object ?? [:]
+        let id = container["Id"]?.string ?? ""
+        return Set(networks.values.flatMap { words($0["Aliases"]) }).filter {
+            $0 != service && $0 != name && !id.hasPrefix($0)
+        }.sorted()
+    }
+
     /// By compose's names, as docker has them.
     private static let lists = [
         ("cap_add", "CapAdd"), ("cap_drop", "CapDrop"), ("devices", "Devices"),
@@ -70,7 +92,7 @@ extension DockerAnswer {
     /// Of a list of texts, of objects with a name or a path, or of an object's keys.
     private static func words(_ value: JSONValue?) -> [String] {
         if let fields = value?.object {
-            return fields.keys.filter { $0 != OnlyForNewContainers.retransmissionsKey }.sorted()
+            return fields.keys.filter { DockerOptions.fewRetransmissions[$0] == nil }.sorted()
         }
         return (value?.array ?? []).map { item in
             item.string ?? item["Name"]?.string ?? item["PathOnHost"]?.string

@@ -81,7 +81,7 @@ package enum DockerAnswer {
             staysDown: staysDown(host?["RestartPolicy"]),
             lastError: state?["Error"]?.string.flatMap {
                 status.isDown && !$0.isEmpty ? $0.cut(toBytes: 4096) : nil
-            })
+            }, options: options(value))
     }
 
     /// Ports of the host that running containers of other projects hold: `GET /containers/json`.

@@ -60,7 +60,8 @@ find_containers() { # SERVICE|members
     fi
 }
 
-# Compose is slow to report its version. A compose file by Matriarch shows that the version is sufficient.
+# Compose is slow to report its version. A compose file by Matriarch that has a start interval shows that the version
+# supports all options.
 probe_compose() {
     compose=missing
     for plugin in "${DOCKER_CONFIG:-$HOME/.docker}" /usr/local/lib/docker \
@@ -68,7 +69,8 @@ probe_compose() {
         plugin=$plugin/cli-plugins/docker-compose
         [ -x "$plugin" ] || continue
         compose=present
-        [ -z "$is_new" ] || compose=$("$plugin" version --short 2>/dev/null) || compose=present
+        [ -z "$is_new" ] && grep -qs '^ *start_interval:' "$directory/compose.yaml" && break
+        compose=$("$plugin" version --short 2>/dev/null) || compose=present
         break
     done
     [ "$compose" != missing ] || compose=$(docker compose version --short 2>/dev/null) || compose=missing

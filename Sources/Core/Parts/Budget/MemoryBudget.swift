@@ -28,7 +28,7 @@ struct MemoryBudget {
             members.reduce(0) { sum, member in
                 let value =
                     desired.postgres.parameter(name)?.plainText
-                    ?? budget.topology.kept[member.name.service]?.parameters[name]
+                    ?? budget.topology.memberParameters[member.name]?.values[name]
                 return sum
                     + (ParametersInForce.size(value, of: name)?.bytes ?? limit(of: member).bytes / 4)
             })

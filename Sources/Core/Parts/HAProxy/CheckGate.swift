@@ -52,32 +52,3 @@ struct CheckGate {
             """
     }
 }
-
-/// The health checks that earlier versions wrote, from the oldest to the newest.
-enum FormerChecks: Hashable, Comparable, CaseIterable, Sendable {
-    /// Without the `CheckGate`, and as `statusOnly`.
-    case ungated
-    /// The leader passes as soon as it holds the lock, although PostgreSQL may still be in recovery.
-    case statusOnly
-    /// Keepalives need a minute to find a silent member, and Supabase's services are not checked.
-    case slowKeepalive
-}
-
-extension Topology {
-    /// A new version alone changes nothing, so an HAProxy gets the current checks with its next change.
-    mutating func keepFormerChecks(_ observed: Observed) {
-        guard let proxy = desired.haproxy else { return }
-        for node in proxy.nodes {
-            guard let file = observed.nodes[node]?.value?.files[HAProxy.configurationPath]?.content,
-                file.reveal()?.holds(ProxyText.serverKeepalive) != true
-            else { continue }
-            formerChecks[node] = FormerChecks.allCases.reversed().first { checks in
-                var topology = self
-                topology.formerChecks[node] = checks
-                let former = FileSpec.meaning(of: proxy.text(on: node, topology).text)
-                return file.reveal().map { FileSpec.meaning(of: $0) == former }
-                    ?? file.matches(former)
-            }
-        }
-    }
-}

@@ -6,8 +6,6 @@ struct GatewayRoutes {
 
     let desired: Desired
     let node: NodeName
-    /// False for a configuration that an earlier version wrote, which stays until its next change.
-    let hasChecks: Bool
 
     /// Marks a request that has been forwarded, so that it is not forwarded again.
     private static let forwardedHeader = "X-Matriarch-Forwarded"
@@ -42,7 +40,7 @@ struct GatewayRoutes {
     private var redundant: [SupabaseKind] {
         Self.apis.filter {
             let names = servers(of: $0).map(\.name)
-            return hasChecks && names.count > 1 && names.contains(node)
+            return names.count > 1 && names.contains(node)
         }
     }
 
@@ -66,7 +64,7 @@ struct GatewayRoutes {
     /// The other servers that run a service. One whose HAProxy does not know the readiness path counts as up.
     private func backend(_ name: String, for kind: SupabaseKind, port: UInt16) -> String {
         let authorities = CertificateFile.authorities(of: .haproxy).inside
-        let isChecked = hasChecks && servers(of: kind).count > 1
+        let isChecked = servers(of: kind).count > 1
         let checks = """
               http-request set-header \(Self.forwardedHeader) 1
               option httpchk GET \(Self.readiness)\(kind)

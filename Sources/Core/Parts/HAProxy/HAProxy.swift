@@ -102,7 +102,7 @@ package struct HAProxy: Component {
             VolumeMount(source: .path("haproxy"), target: Self.folder, isReadOnly: true)
         ]
         container.stopGracePeriod = .seconds(30)
-        container.limitsRetransmissions = true
+        container.options.sysctls = DockerOptions.fewRetransmissions
         container.chosen = [.stopGracePeriod]
     }
 
@@ -113,7 +113,6 @@ package struct HAProxy: Component {
         let careful = nodes.filter { asksForTLS($0, topology) }
         let isMixed =
             !careful.isEmpty && careful.count < nodes.count || topology.desired.zones.count > 1
-            || !topology.formerChecks.isEmpty
             || GatewayRoutes.dependOnServer(in: topology.desired)
         return (isMixed ? nodes : Array(nodes.prefix(1))).map { node in
             FileSpec(

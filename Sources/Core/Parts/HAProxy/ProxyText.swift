@@ -41,7 +41,7 @@ struct ProxyText {
         let members = topology.places
         let needsNames = members.contains { !$0.host.isAddressLiteral } || proxy.gatewayPort != nil
         return head(resolvingNames: needsNames) + listeners(of: members)
-            + (gate?.frontend(for: members) ?? "") + gateway + zoneComment
+            + gate.frontend(for: members) + gateway + zoneComment
     }
 
     /// - Parameter isBackup: whether a member is used only while none of the others is available.
@@ -83,10 +83,12 @@ struct ProxyText {
 
     /// Kong and Envoy need no certificate of their own by this, and no restart for a new one.
     private var gateway: String {
-        GatewayRoutes(desired: topology.desired, node: node, hasChecks: isCurrent)
+        GatewayRoutes(desired: topology.desired, node: node)
             .text(encryption: encrypted)
     }
 
+    /// After a reload, the old process keeps its sessions but stops its health checks. Only the kernel then notices a
+    /// silent member: by the keepalives on an idle session, and otherwise by `DockerOptions.fewRetransmissions`.
     private func head(resolvingNames: Bool) -> String {
         let resolvers = """
 
@@ -129,8 +131,8 @@ struct ProxyText {
               clitcpka-intvl 10s
               clitcpka-cnt 3
               option srvtcpka
-              \(isCurrent ? Self.serverKeepalive : "srvtcpka-idle 30s")
-              srvtcpka-intvl \(isCurrent ? 5 : 10)s
+              srvtcpka-idle 10s
+              srvtcpka-intvl 5s
               srvtcpka-cnt 3\(resolving)
 
             listen stats
@@ -145,46 +147,24 @@ struct ProxyText {
             """
     }
 
-    private var gate: CheckGate? {
-        topology.formerChecks[node] == .ungated ? nil : CheckGate(proxy)
-    }
+    private var gate: CheckGate { CheckGate(proxy) }
 
     /// The gate must get a connection even while every other listener is at its limit, or all checks would fail.
     private var totalConnections: Int {
-        guard gate != nil else { return 2 * proxy.maxConnections + 100 }
         let listeners = 2 + gateway.split(separator: "\n").count { $0.hasPrefix("  bind ") }
         return listeners * proxy.maxConnections + 100 + 3 * topology.places.count
     }
 
-    private func check(_ method: String, _ path: String) -> String {
-        gate?.check(method, path) ?? "option httpchk \(method) \(path)"
-    }
-
     /// Patroni answers with 200 as soon as it holds the leader lock, but takes the role in its answer from PostgreSQL.
     private var leaderCheck: String {
-        topology.formerChecks[node] ?? .slowKeepalive > .statusOnly
-            ? check("GET", "/primary") + "\n  http-check expect rstring '\(Self.isPrimary)'"
-            : check("OPTIONS", "/primary")
+        gate.check("GET", "/primary") + "\n  http-check expect rstring '\(Self.isPrimary)'"
     }
 
     /// Patroni before 4.0 calls the role `master`.
     static let isPrimary = #""role": "(primary|master)""#
 
     /// A client connection that fails triggers a check at once.
-    private var observing: String {
-        gate == nil ? "" : " observe layer4 error-limit 1 on-error fastinter"
-    }
-
-    /// After a reload, the old process keeps its sessions but stops its health checks. Only the kernel then notices a
-    /// silent member: by these keepalives on an idle session, and otherwise by `OnlyForNewContainers.retransmissions`.
-    private static let withoutRetries = """
-
-          # HAProxy 3.0 never answers a client that waits for a retry when its server is marked down.
-          retries 0
-        """
-    static let serverKeepalive = "srvtcpka-idle 10s"
-
-    private var isCurrent: Bool { topology.formerChecks[node] == nil }
+    private var observing: String { " observe layer4 error-limit 1 on-error fastinter" }
 
     private var times: Recovery.Times {
         let times = topology.desired.rollout.recoveryTimes
@@ -236,7 +216,9 @@ struct ProxyText {
               default_backend pg_replicas
 
             \(aboutLeaderChecks(times))
-            backend pg_write\(rules)\(isCurrent ? Self.withoutRetries : "")
+            backend pg_write\(rules)
+              # HAProxy 3.0 never answers a client that waits for a retry when its server is marked down.
+              retries 0
               \(leaderCheck)
               http-check expect status 200
               default-server \(Self.leaderChecks(times))
@@ -246,17 +228,17 @@ struct ProxyText {
             # further back keeps the sessions that it has. Patroni before 3.0.4 does not tell who streams.
             backend pg_read\(rules)
               balance leastconn
-              \(check("GET", "/replica?lag=\(proxy.maxReadLag.bytes)"))
+              \(gate.check("GET", "/replica?lag=\(proxy.maxReadLag.bytes)"))
               http-check expect rstring '\(Self.isFed)'
               http-check expect status 200
-              default-server inter \(gate == nil ? "1s fastinter 500ms" : "2s fastinter 200ms") downinter 1s fall 3 rise 1\(observing)
+              default-server inter 2s fastinter 200ms downinter 1s fall 3 rise 1\(observing)
             \(readers)
             # Whoever runs as a replica, however old its rows are.
             backend pg_replicas\(rules)
               balance leastconn
-              \(check("OPTIONS", "/replica"))
+              \(gate.check("OPTIONS", "/replica"))
               http-check expect status 200
-              default-server inter \(gate == nil ? 2 : 10)s fastinter 500ms downinter 1s fall 3 rise 1\(observing)
+              default-server inter 10s fastinter 500ms downinter 1s fall 3 rise 1\(observing)
             \(servers)
             """
     }

@@ -136,14 +136,6 @@ struct Probe {
     /// the second.
     static let direct = ["env", "http_proxy=", "no_proxy=127.0.0.1"]
 
-    /// The same check as earlier versions wrote it: without a proxy it does as well.
-    static func formerly(_ test: [String]) -> [String] {
-        let shell = direct.dropFirst().joined(separator: " ") + " "
-        return test.starts(with: ["CMD"] + direct)
-            ? ["CMD"] + test.dropFirst(1 + direct.count)
-            : test.map { $0.replacing(shell, with: "") }
-    }
-
     /// What to write instead where nothing can ask.
     var alternative: String? {
         switch kind {

@@ -18,7 +18,7 @@ package struct Service: Hashable, Sendable {
     package var environment: [String: Template] = [:]
     /// What it runs is declared, or the image's.
     package var hasOwnCommand = true
-    /// Variables that the manifest does not name. A container that runs without one keeps to that.
+    /// Variables that the manifest does not name. They do not count against a container that was created manually.
     package var defaults: Set<String> = []
     package var ports: [PortMapping] = []
     /// Of `rest`: a DELETE or UPDATE without a filter changes all rows.

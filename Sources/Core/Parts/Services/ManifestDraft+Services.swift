@@ -209,7 +209,7 @@ extension ManifestDraft {
     }
 
     private mutating func labels(of place: Place) -> ManifestTree.Field? {
-        let own = [ClusterName.label, FixedAtCreation.label, ObservedContainer.certificatesLabel]
+        let own = [ClusterName.label, MemberParameters.label, ObservedContainer.certificatesLabel]
         let labels = place.container.labels.filter { !own.contains($0.key) }
             .sorted { $0.key < $1.key }
         // Traefik's basicauth has users with hashes of their passwords.

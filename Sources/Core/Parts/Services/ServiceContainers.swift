@@ -26,14 +26,12 @@ extension ContainerBuilder {
                     ContainerSpec(
                         service: service.name, node: node, role: .service, image: service.image,
                         command: service.command, entrypoint: service.entrypoint,
-                        networkNames: service.kind?.networkNames ?? [],
+                        options: DockerOptions(aliases: service.kind?.networkNames ?? []),
                         environment: environment, mounts: service.volumes, labels: service.labels,
                         health: service.health,
                         resources: service.resources, stopGracePeriod: service.stopGracePeriod,
                         chosen: Set(service.defaults.map { ContainerField.environment($0) })
-                            .union(service.hasOwnCommand ? [] : [.command]),
-                        retired: service.kind == .gateway && service.image.isEnvoy
-                            ? ["KONG_DATABASE", "KONG_DNS_ORDER"] : []))
+                            .union(service.hasOwnCommand ? [] : [.command])))
             }
         }
     }

@@ -124,7 +124,7 @@ extension SupabaseKind {
     static let lasting: Set = ["GOTRUE_JWT_AUD"]
 
     /// Two names of one thing: who declares the one means the other as well.
-    private static let synonyms: Set = ["AUTH_JWT_SECRET", "PGRST_JWT_SECRET"]
+    static let synonyms: Set = ["AUTH_JWT_SECRET", "PGRST_JWT_SECRET"]
 
     /// The default of a variable, as far as the manifest leaves it to Matriarch.
     func text(of variable: String, besides declared: Set<String>) -> String? {

@@ -139,17 +139,26 @@ struct FileDifference {
         let known = (situation.blueprint.files[node] ?? []).compactMap { file -> Change? in
             // Where a running container reads it: that change is a reload, not a write.
             if let part = file.part, !file.readers.isEmpty, isReload(part, on: node) { return nil }
-            return change(file, shown.files[file.path])
-                ?? changeOfWording(file, shown.files[file.path], on: node)
+            return change(file, on: node, shown)
         }
-        // The fence's program is written together with the compose file that mounts it, or if it has been deleted.
-        let needsFence =
-            known.contains { $0.path == Project.composePath }
-            || shown.files[Fence.path] == nil
-                && (shown.containers.contains(where: \.mounts.hasFence)
-                    || shown.composeText?.holds(Fence.composeLine) == true)
-        return (known.filter { $0.path != Fence.path || needsFence } + withheld(on: node, shown))
-            .sorted { $0.path < $1.path }
+        return (known + withheld(on: node, shown)).sorted { $0.path < $1.path }
+    }
+
+    /// Where a saved digest cannot be compared, the containers show whether the files that define them change.
+    private func change(_ file: FileSpec, on node: NodeName, _ shown: ObservedNode) -> Change? {
+        let change = change(file, shown.files[file.path])
+        let service = EnvironmentFile.service(of: file.path)
+        guard shown.hasPartialDigests, shown.files[file.path] != nil,
+            file.path == Project.composePath || service != nil
+        else { return change }
+        let isChanged = situation.containers.keys.contains {
+            $0.node == node && service ?? $0.service == $0.service
+                && (situation.unchanged[$0] == nil || situation.inPlace[$0] != nil)
+        }
+        let hasOthers = shown.containers.contains {
+            situation.blueprint.spec(ContainerAddress($0.service, on: node)) == nil
+        }
+        return isChanged || hasOthers && service == nil ? change : nil
     }
 
     /// Files whose content is withheld: their presence, their mode, and the settings that hold no secret.
@@ -199,33 +208,6 @@ struct FileDifference {
                 $0 == wanted || FileSpec.meaning(of: $0) == FileSpec.meaning(of: wanted)
             } ?? shown.content.matches(FileSpec.meaning(of: wanted))
         return isSame ? nil : Change(path: file.path, old: "(differs)", new: "as declared")
-    }
-
-    /// Compose is about to read the file, to make a container by it. It may not know what an older version
-    /// of this program wrote there, and refuses the whole file then.
-    private func changeOfWording(
-        _ file: FileSpec, _ shown: ObservedFile?, on node: NodeName
-    ) -> Change? {
-        // A new member needs the watchdog settings in its env file, or Patroni never arms its fence.
-        let isRead =
-            file.path == Project.composePath
-            || EnvironmentFile.service(of: file.path).flatMap {
-                situation.blueprint.spec(ContainerAddress($0, on: node))
-            }?.mounts.hasFence == true
-        guard isRead, let text = shown?.content.reveal(), text != file.content.reveal(),
-            makesContainers(on: node)
-        else { return nil }
-        return Change(path: file.path, old: "(another wording)", new: "as declared")
-    }
-
-    private func makesContainers(on node: NodeName) -> Bool {
-        situation.containers.contains { address, standing in
-            switch standing {
-            case .absent: address.node == node
-            case .present(_, let changes): address.node == node && !changes.isEmpty
-            case .unknown: false
-            }
-        }
     }
 
     /// What can be told without its content.

@@ -140,6 +140,7 @@ struct PruneStage: Stage {
                 && !going.contains(service)
         }
         let paths = situation.blueprint.leftOver(shown.files, on: node, keeping: Set(kept))
+            .filter { $0 != Fence.path || !keepsFence(on: shown, besides: going) }
         guard !paths.isEmpty else { return }
         let removals = draft.steps.map(\.id).filter { id in
             going.contains { Self.removal(of: ContainerAddress($0, on: node)) == id }
@@ -148,6 +149,16 @@ struct PruneStage: Stage {
             "remove-files:\(node)", .files(.remove, paths, on: node), because: [.leftManifest],
             after: draft.prepared + draft.lastTakenDown + draft.etcd + draft.reloads + removals,
             done: .commandSucceeded, limit: .seconds(60))
+    }
+
+    /// Whether a container still mounts the fence's program after this plan, and could not start without it.
+    private func keepsFence(on shown: ObservedNode, besides going: [ServiceName])
+        -> Bool
+    {
+        shown.containers.contains {
+            $0.mounts.hasFence && !going.contains($0.service)
+                && !draft.recreated.contains(MemberName($0.service.rawValue))
+        }
     }
 
     /// With docker's newer store a container can outlive the record of its image (`docker image rm -f`).

@@ -182,11 +182,11 @@ extension Observed {
                     container.extras = nil
                     container.tried = container.tried?.mapValues(replaced)
                     container.command = container.command?.map(word)
-                    let given = container.labels[FixedAtCreation.label].map(
-                        FixedAtCreation.init(label:))
+                    let given = container.labels[MemberParameters.label].map(
+                        MemberParameters.init(label:))
                     container.labels = container.labels.mapValues(word)
                     // What it may say is no secret, and a plan reads it.
-                    container.labels[FixedAtCreation.label] = given?.labels[FixedAtCreation.label]
+                    container.labels[MemberParameters.label] = given?.labels[MemberParameters.label]
                     let test = container.healthCheck?.test ?? []
                     container.healthCheck?.test = test.map(word)
                     if var image = container.brought {

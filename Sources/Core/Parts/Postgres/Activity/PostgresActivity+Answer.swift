@@ -86,6 +86,8 @@ extension PostgresActivity {
         }
         size = after("size ").first.flatMap(Self.number).map { ByteCount($0) }
         uptime = after("up ").first.flatMap(Self.number)
+        fenceProgram = after("fence ").first.map { String(decoding: $0.prefix(64), as: UTF8.self) }
+            .flatMap { $0.count == 64 && $0.allSatisfy(\.isHexDigit) ? $0 : nil }
         let mismatches = after("collations ").first.flatMap { try? JSONText.value(of: $0) }?.array
         if let mismatches, !mismatches.isEmpty {
             collationMismatches = mismatches.prefix(20).map {

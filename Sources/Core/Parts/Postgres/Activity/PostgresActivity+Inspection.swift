@@ -16,7 +16,7 @@ extension PostgresActivity {
     static func inspection(_ scope: Scope = Scope()) -> Inspection<PostgresActivity> {
         let entersDatabases = scope.withSize || scope.withExtensions
         let text = program.text(with: [
-            "programs": Spilo.paths.programs,
+            "programs": Spilo.paths.programs, "fence_program": Fence.mount.target,
             "activity_sql": queries.text(with: [
                 "with_size": scope.withSize, "pooler_role": Pooler.role, "database": scope.database,
                 "parameters": scope.parameters?.joined(separator: ",") ?? "*",

@@ -107,6 +107,8 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     package var complainedAt: String?
     /// The user whose password the leader refused then.
     package var refusedUser: String?
+    /// The digest of the fence's program in the member's container, as `Fence.digest`; `nil` if it has none.
+    var fenceProgram: String?
 
     /// It was away for longer than the leader keeps its log.
     var isTooOld: Bool { complaint?.contains("has already been removed") == true }

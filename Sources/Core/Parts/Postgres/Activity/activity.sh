@@ -4,7 +4,8 @@
 # The first line is JSON, `full`, `busy`, or empty if PostgreSQL will not answer. Every other line begins with a word
 # that says what it is about, or with the time of a log record.
 #
-# Parameters: `programs`, the directory of PostgreSQL's versions; `activity_sql`; `database_sql`, which may be empty.
+# Parameters: `programs`, the directory of PostgreSQL's versions; `activity_sql`; `database_sql`, which may be empty;
+# `fence_program`.
 
 query() { # SECONDS [ARGUMENT…]
     seconds=$1
@@ -75,6 +76,11 @@ report_certificate() {
     esac
 }
 
+# The program that this container has mounted, which stays the same when the server's file is replaced.
+report_fence() {
+    [ ! -f "$fence_program" ] || echo "fence $(grep -avE '^[[:blank:]]*(#|$)' "$fence_program" | sha256sum)"
+}
+
 report_databases() {
     PGOPTIONS="$PGOPTIONS -c statement_timeout=3s"
     query 4 -d postgres -c "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2
@@ -93,6 +99,7 @@ export PGAPPNAME=matriarch PGOPTIONS='--search_path=pg_catalog -c statement_time
 report_activity
 report_corruption
 report_certificate
+report_fence
 start='' state=''
 { read -r _; read -r _; read -r start; read -r _; read -r _; read -r _; read -r _; read -r state; } <"$PGDATA/postmaster.pid"
 case $state in stopping*)

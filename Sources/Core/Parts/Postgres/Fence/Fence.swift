@@ -1,7 +1,8 @@
+import LibCrypto
+
 /// Stops PostgreSQL on a leader whose Patroni hangs or has crashed, before another member can be promoted.
 ///
-/// `fence.py` runs as a runit service in the member's container, and Patroni treats it as its watchdog device. A
-/// running member is recreated for the fence only if the manifest declares `postgres.fence`.
+/// `fence.py` runs as a runit service in the member's container, and Patroni treats it as its watchdog device.
 enum Fence {
     /// The program, relative to the project's directory.
     static let path = "fence/run"
@@ -9,7 +10,7 @@ enum Fence {
     static let mount = VolumeMount(
         source: .path(path), target: Spilo.paths.services + "/fence/run", isReadOnly: true)
 
-    /// The mount in compose.yaml. It is one line, so that a comparison of two files can skip it.
+    /// The mount in compose.yaml.
     static let composeLine =
         #"- { type: bind, source: "./\#(path)", target: "\#(mount.target)", read_only: true }"#
 
@@ -20,14 +21,15 @@ enum Fence {
         "mode": .string("automatic"),
     ])
 
-    /// The `watchdog` section as serialized in SPILO_CONFIGURATION, with its leading comma.
-    static let watchdogEntry = #","watchdog":\#(watchdog.canonicalText)"#
-
     static let program = FileSpec(
         path: path,
         content: ResolvedText(
             "#!/usr/bin/python3 -I\n# \(FileSpec.signature). Changes here are overwritten.\n"
                 + String(decoding: PackageResources.fence_py, as: UTF8.self)), mode: 0o755)
+
+    /// What activity.sh prints for the current program: the SHA-256 of its lines without comments.
+    static let digest = Digest.sha256((FileSpec.meaning(of: program.content.reveal()) + "\n").utf8)
+        .hexadecimal
 }
 
 extension [VolumeMount] {
@@ -39,7 +41,7 @@ extension Postgres {
     /// Whether the manifest configures Patroni's watchdog itself, which leaves no place for the fence.
     var hasOwnWatchdog: Bool { spiloConfiguration["watchdog"] != nil }
 
-    /// Whether new containers get the fence. Nothing can replace the leader of a cluster with one member.
+    /// Whether the members have the fence. Nothing can replace the leader of a cluster with one member.
     var usesFence: Bool { !hasOwnWatchdog && (fence ?? (replicas > 0)) }
 }
 

@@ -11,7 +11,9 @@ extension Look {
             return Self.fenceResult(
                 .broken, "no fence on \(lacking.joined(separator: ", "))",
                 remedy:
-                    "set postgres.fence: true and apply, which recreates those members one at a time"
+                    containers.contains { $0.1?.managedBy == nil }
+                    ? "set postgres.fence: true and apply, which recreates those members one at a time"
+                    : "run matriarch apply, which recreates those members one at a time"
             )
         }
         if let (name, _) = containers.first(where: { $0.1 == nil }) {

@@ -38,7 +38,7 @@ struct LocalSettings: Codable, Equatable {
     }
 
     private static func masked(_ configuration: String) -> String {
-        OnlyForNewContainers.removed(from: PatroniLogin.masked(spiloConfiguration: configuration))
+        PatroniLogin.masked(spiloConfiguration: configuration)
     }
 
     /// What `canReload` needs to know about a member whose variables were saved as digests.
@@ -91,7 +91,7 @@ struct LocalSettings: Codable, Equatable {
     }
 
     private static let replaceableKeys =
-        ["pg_hba", "pg_ident"] + OnlyForNewContainers.patroniSettings.keys.sorted()
+        ["pg_hba", "pg_ident"] + Spilo.localSettings.keys.sorted()
 
     /// A running Patroni takes no other list. It asks etcd itself for the members every few minutes, and
     /// comes back to its own list when all of them fail: so most of that has to be right still. On the last

@@ -53,9 +53,18 @@ extension ManifestDraft {
                     .map { .init("walPath", $0) },
                 isOpen(places, at: ContainerPort.patroni)
                     ? .init(key: "exposePatroni", value: .literal("true")) : nil,
-                .init("tags", optional: common.tags), configuration(), localSettings(of: places),
+                fence(of: places), .init("tags", optional: common.tags), configuration(),
+                localSettings(of: places),
             ] as [ManifestTree.Field?]
         return .init("postgres", (fields + catalogBlocks(main: main, places)).compactMap(\.self))
+    }
+
+    /// The default does not count against members that were created manually, so only Matriarch's own need the key.
+    private func fence(of places: [Place]) -> ManifestTree.Field? {
+        let own = places.filter { $0.container.managedBy != nil }
+        let hasFence = own.contains { $0.container.mounts.hasFence }
+        guard !own.isEmpty, hasFence != (places.count > 1) else { return nil }
+        return .init(key: "fence", value: .literal("\(hasFence)"))
     }
 
     /// Without `ALLOW_NOSSL`, Spilo requires TLS. Matriarch sets that variable unless the manifest declares it.

@@ -89,9 +89,8 @@ extension ManifestShape {
                 ]), "Synchronous replication, in Patroni's dynamic configuration."),
             Key(
                 "fence", .boolean,
-                "Stop a leader whose Patroni hangs or has crashed, before a replica is promoted. Setting"
-                    + " this key recreates members that differ. Default: new containers get the fence if"
-                    + " the cluster has replicas."),
+                "Stop a leader whose Patroni hangs or has crashed, before a replica is promoted."
+                    + " Default: true if the cluster has replicas."),
             Key(
                 "deleteVolumes", .boolean,
                 "Delete a member's data when the member is removed. Default: false, which keeps"

@@ -45,29 +45,30 @@ extension ContainerBuilder {
                     source: .volume(FixedAtCreation.logVolume(service)),
                     target: Spilo.paths.walVolume))
         }
-        if postgres.usesFence { data.append(Fence.mount) }
+        if postgres.usesFence || topology.keepsFence { data.append(Fence.mount) }
         return ContainerSpec(
             service: service, node: member.node, role: .postgres(member.name), image: image,
             hostname: member.name.rawValue, environment: environment,
-            mounts: data + postgres.volumes, folders: kept.folders, labels: kept.labels,
+            mounts: data + postgres.volumes, folders: kept.folders,
+            labels: topology.memberParameters[member.name]?.labels ?? [:],
             health: patroniHealth, resources: resources,
             // Postgres may need minutes to end its sessions and write its last checkpoint.
             stopGracePeriod: .seconds(300), chosen: chosen(for: member),
-            retired: [Spilo.variables.adminUser, Spilo.variables.adminPassword],
-            serviceInCompose: member.pin?.service, comparesFence: postgres.fence != nil)
+            serviceInCompose: member.pin?.service)
     }
 
     /// Everything that the manifest does not say of this member.
     private func chosen(for member: PlacedMember) -> Set<ContainerField> {
         let postgres = desired.postgres
         var fields: Set<ContainerField> = [
-            .healthcheck, .stopGracePeriod, .command, .hostname,
+            .healthcheck, .stopGracePeriod, .command, .hostname, .label(MemberParameters.label),
             .environment(Spilo.variables.superuser),
             .environment(Spilo.variables.replicationUser),
         ]
         if (member.pin?.resources ?? postgres.resources).sharedMemory == nil {
             fields.insert(.sharedMemory)
         }
+        if postgres.fence == nil { fields.insert(.fence) }
         // That it is the same etcd, `IdentityStage` sees to.
         if desired.etcd.isOfOthers { fields.insert(.environment(Spilo.variables.etcdHosts)) }
         let declared = postgres.environment(of: member.pin)
@@ -135,7 +136,7 @@ extension ContainerBuilder {
             }
             restAPI["authentication"] = .object(login)
         }
-        var postgres = OnlyForNewContainers.patroniSettings
+        var postgres = Spilo.localSettings
         // A local setting would override the declared one.
         if desired.postgres.configuration["postgresql"]?["before_stop"] != nil {
             postgres["before_stop"] = nil
@@ -150,8 +151,8 @@ extension ContainerBuilder {
             ])
         }
         postgres["connect_address"] = .string(address.postgresEndpoint)
-        if !kept.parameters.isEmpty {
-            postgres["parameters"] = .object(kept.parameters.mapValues { .string($0) })
+        if let parameters = topology.memberParameters[member.name]?.values {
+            postgres["parameters"] = .object(parameters.mapValues { .string($0) })
         }
         postgres["pg_hba"] = accessRules(of: member, environment).map {
             .array($0.map { .string($0) })
@@ -162,12 +163,22 @@ extension ContainerBuilder {
         let settings = JSONValue.object(fields).merged(with: desired.postgres.spiloConfiguration)
         let text = settings.canonicalText
         let masked = PatroniLogin.masked(settings)
-        let shown = OnlyForNewContainers.removed(from: masked?.canonicalText ?? text)
+        let shown = masked?.canonicalText ?? text
         if isWithheld { return .masked(shown) }
         return .known(
             masked == nil
                 ? ResolvedText(text) : ResolvedText(sensitive: Secret(text), shown: shown))
     }
+}
+
+extension Spilo {
+    /// What Matriarch adds to the section `postgresql` of each member's local configuration. Spilo's own way to clone
+    /// a leader waits for a spread checkpoint, and then for the WAL archive, without end if archiving fails.
+    static let localSettings: [String: JSONValue] = [
+        "before_stop": .string(LogicalConsumers.hook),
+        "create_replica_method": .array([.string("basebackup")]),
+        "basebackup": .array([.object(["checkpoint": .string("fast")])]),
+    ]
 }
 
 extension JSONValue {

@@ -26,12 +26,4 @@ enum SpiloSwitches {
             environment[name] = DeclaredText("")
         }
     }
-
-    /// Whether a running member with this text gets the empty one only when it is made anew anyway.
-    static func isPast(_ name: String, _ shown: ObservedText, _ wanted: String) -> Bool {
-        guard name != PlainConnections.variable, names.contains(name), wanted.isEmpty,
-            case .plain(let text) = shown
-        else { return false }
-        return saysNo(text.reveal())
-    }
 }
