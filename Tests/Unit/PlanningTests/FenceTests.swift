@@ -55,8 +55,9 @@ import Testing
         world.desired.postgres.replicas = 0
         world.desired.postgres.members.removeAll { $0.name != "postgres-1" }
         #expect(try recreated(by: world.plan()).isEmpty)
+        #expect(try world.look().topology.keepsFence)
         world.desired.postgres.fence = false
-        #expect(try recreated(by: world.plan()) == ["recreate:postgres-1"])
+        #expect(try !world.look().topology.keepsFence)
     }
 
     @Test("takes its program along when it is removed")

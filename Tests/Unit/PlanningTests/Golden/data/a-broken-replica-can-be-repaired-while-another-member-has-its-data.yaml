@@ -21,7 +21,7 @@ seen:
 seen: { postgres-3: restarting }
 only: [blocked, "recreate:postgres-3"]
 plan: |
-  [] -> #1 recreate:postgres-3, dataLoss, hazard data-loss, environment.TZ (not set) → UTC; volumes (none) → cold:/cold; its container keeps restarting (0 times); the tablespace cold in /cold is not in a volume. Rebuild the member afterwards if it lacks data
+  [] -> #1 recreate:postgres-3, dataLoss, hazard data-loss, environment.TZ (not set) → UTC; volumes (none) → cold:/cold; fence off → on; its container keeps restarting (0 times); the tablespace cold in /cold is not in a volume. Rebuild the member afterwards if it lacks data
 ---
 # Without a healthy member, this may be the last copy.
 seen:

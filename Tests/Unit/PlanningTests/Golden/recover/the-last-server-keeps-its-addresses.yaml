@@ -34,10 +34,9 @@ seen:
   postgres-3: { role: leader, state: running, view: { members: [] } }
 plan: |
   [] -> #1 write:node-3, compose.yaml (differs) → as declared
-  [1] -> #2 database:crm, database crm has not been prepared yet; existing objects and data are kept
-  [2] -> #3 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-1, postgres-2
-  [3] -> #4 recreate:postgres-3, outage, hazard outage, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.13:2379'; fence on → off
-  [4] -> #5 remove-files:node-3, no longer in the manifest
+  [1] -> #2 reload:postgres-3@node-3, environment.ETCD3_HOSTS '10.0.0.11:2379','10.0.0.12:2379','10.0.0.13:2379' → '10.0.0.13:2379'
+  [1] -> #3 database:crm, database crm has not been prepared yet; existing objects and data are kept
+  [3] -> #4 reload:haproxy@node-3, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg removes postgres-1, postgres-2
 ---
 manifest: { nodes: { node-3: { address: db.example.org } } }
 only: ["blocked"]
