@@ -146,8 +146,13 @@ struct RealityTests {
         }
     }
 
-    /// From Patroni's source (api.py, utils.py); nobody has captured them yet.
+    /// Nobody has captured these yet.
     private static let uncaptured: Set = [
+        // From docker's API. The captured containers were created without these options.
+        ".Config.Healthcheck.StartInterval: number", ".HostConfig.LogConfig.Config.max-file: text",
+        ".HostConfig.LogConfig.Config.max-size: text",
+        ".HostConfig.Sysctls.net.ipv4.tcp_retries2: text",
+        // From Patroni's source (api.py, utils.py).
         // `http_proxy=…`, which docker's client gives to containers.
         ".Config.Env[]: url",
         ".members[].pending_restart: bool", ".scheduled_switchover.to: text",
