@@ -95,3 +95,20 @@ tests:
                 The metrics are absent or more than ten minutes old, so the clusters are not being monitored.
                 Check the controller, or the cron job that runs `matriarch status`.
               runbook_url: 'docs/monitoring.md#missing-metrics'
+  - name: lasting drift raises an alert, and a rollout does not
+    interval: 1m
+    input_series:
+      - series: 'matriarch_steps_to_declared{cluster="orders"}'
+        values: '1x180'
+      - series: 'matriarch_steps_to_declared{cluster="shop"}'
+        values: '0x100 9x30 0x50'
+    alert_rule_test:
+      - eval_time: 125m
+        alertname: ClusterDrifted
+        exp_alerts:
+          - exp_labels: { cluster: orders, severity: warning }
+            exp_annotations:
+              summary: 'Cluster orders has differed from its manifest for two hours'
+              description: >-
+                A change was not applied, or a server was changed manually. Run `matriarch plan` to see what differs.
+              runbook_url: 'docs/apply.md#drift'

@@ -405,6 +405,16 @@ groups:
             Its state is unknown, so problems there cannot be detected. Run `matriarch status` for the cause,
             and `matriarch explain unseen` for the related problem codes.
           runbook_url: 'docs/problems.md#kind-unseen'
+      # Two hours outlast an ordinary rollout. Raise the time if changes wait for a maintenance window.
+      - alert: ClusterDrifted
+        expr: matriarch_steps_to_declared > 0
+        for: 2h
+        labels: { severity: warning }
+        annotations:
+          summary: 'Cluster {{ $labels.cluster }} has differed from its manifest for two hours'
+          description: >-
+            A change was not applied, or a server was changed manually. Run `matriarch plan` to see what differs.
+          runbook_url: 'docs/apply.md#drift'
       # Predicts when the disk will be full. Waiting for an hour distinguishes a trend from a burst of writes.
       - alert: DiskFullSoon
         expr: >-

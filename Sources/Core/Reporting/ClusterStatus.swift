@@ -126,8 +126,10 @@ package struct ClusterStatus: Sendable {
         return Array(acts.filter { seen.insert($0).inserted }.prefix(4))
     }
 
-    /// The plan's steps, and one more for each declared setting that is not in force.
-    var stepsToDeclared: Int { plan.steps.count + plan.notInForce.count }
+    /// The plan's steps, and one more for each declared setting that is not in force. A blocked plan has at least one.
+    var stepsToDeclared: Int {
+        max(plan.steps.count + plan.notInForce.count, plan.hasDrift ? 1 : 0)
+    }
 
     /// What could not be looked at may have changed.
     var isSeen: Bool { plan.health != .unknown }

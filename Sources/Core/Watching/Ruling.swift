@@ -50,7 +50,7 @@ struct Hearing {
         }
         if plan.isEmpty, let note = plan.notInForce.first {
             return Ruling(
-                state: .differs, sentence: "A declared setting is not in force: \(note.line).")
+                state: .differs, sentence: "No step can correct this difference: \(note.line).")
         }
         if plan.isEmpty {
             return look.unseen.isEmpty
@@ -83,7 +83,20 @@ struct Hearing {
         return ruling
     }
 
-    private var subject: String { "Its plan of \(plural(plan.steps.count, "step")) is" }
+    /// Names what differs, without values or evidence, which can change in every round.
+    private var subject: String {
+        let differences = plan.steps.flatMap { step -> [String] in
+            let words = step.action.traits(in: look.topology).words
+            guard words.mark != nil else { return [] }
+            let fields = step.causes.compactMap { cause -> String? in
+                guard case .field(let name, _, _) = cause else { return nil }
+                return name.hasPrefix("\(words.object).") ? name : "\(words.object): \(name)"
+            }
+            return fields.isEmpty ? [words.phrase] : fields
+        }.withoutDuplicates
+        let listed = differences.isEmpty ? "" : " (\(differences.abridged.safeForTerminal))"
+        return "Its plan of \(plural(plan.steps.count, "step"))\(listed) is"
+    }
 
     private func weigh(_ doubt: Doubt?) -> Ruling {
         let (terms, isOpen) = (terms, isOpen)
