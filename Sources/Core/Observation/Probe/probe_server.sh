@@ -8,7 +8,11 @@ read_docker_settings() {
     root=/var/lib/docker logs='' userns=''
     for settings in /etc/docker/daemon.json /var/snap/docker/current/config/daemon.json \
         "$HOME/.config/docker/daemon.json"; do
-        [ -r "$settings" ] || continue
+        if ! [ -r "$settings" ]; then
+            # A file that cannot be read may configure the logs, which Matriarch must then leave alone.
+            [ ! -e "$settings" ] || logs=told
+            continue
+        fi
         while IFS= read -r line || [ -n "$line" ]; do
             case $line in *'"log-driver"'* | *'"log-opts"'*) logs=told ;; esac
             case $line in *'"userns-remap"'*)
