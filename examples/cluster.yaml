@@ -130,7 +130,8 @@ postgres:
   # not placed on a server that runs only services, or only an HAProxy that other servers do not have.
   nodes: [db-1, db-2, db-3]
 
-  # Optional. Databases and roles. Any that are not listed are left unchanged. `NAME: drop` drops one.
+  # Optional. Databases and roles. A removed entry keeps its data, and loses the access that it
+  # got here (docs/rollback.md). `NAME: drop` drops one.
   databases:
     orders: { owner: orders, locale: en_US.UTF-8, extensions: [citext], settings: { timezone: UTC } }
   roles:
@@ -141,7 +142,7 @@ postgres:
       reads: [orders]                       # SELECT on all tables of these databases, including future tables
       writes: []                            # like `reads`, plus INSERT, UPDATE and DELETE
       memberOf: [pg_monitor]
-      createdb: false                       # PostgreSQL's role attributes; default: unchanged
+      createdb: false                       # PostgreSQL's role attributes
       createrole: false
       replication: false
       bypassrls: false
@@ -168,8 +169,8 @@ postgres:
       # all servers. It cannot be changed while the member is running.
       service: patroni
 
-  # Optional. The first ports to publish on each node for members that are not pinned. Running members keep
-  # their ports. To change the ports of one, set its `ports` under `members`.
+  # Optional. The first ports to publish on each node for members that are not pinned. A change moves the running
+  # members to the new ports, one at a time.
   ports: { postgres: 5433, patroni: 8008 }
 
   # Optional; default: false. If true, anyone who can reach the servers can read Patroni's REST API, which
@@ -202,8 +203,8 @@ postgres:
   dataPath: /srv/postgres
   walPath: /srv/wal
 
-  # Optional. Patroni's dynamic configuration. Only the keys listed here are compared and changed, and null
-  # deletes a key. If a change requires a restart, members are restarted one at a time, in a safe order.
+  # Optional. Patroni's dynamic configuration. A key that you remove returns to its default, and null deletes
+  # a key. If a change requires a restart, members are restarted one at a time, in a safe order.
   configuration:
     maximum_lag_on_failover: 33554432
     postgresql:
@@ -225,7 +226,7 @@ postgres:
 
   # Optional. Permanent replication slots, which survive a switchover. Declare every slot that you need:
   # Patroni drops undeclared slots once they are inactive. Adding a logical slot restarts PostgreSQL on all
-  # replicas, possibly at the same time. To drop a slot, remove it here and set configuration.slots.NAME to null.
+  # replicas, possibly at the same time. To drop a slot, remove it here.
   slots:
     orders_events: { type: logical, database: orders, plugin: pgoutput }   # requires wal_level: logical
     warehouse: { type: physical }
@@ -416,5 +417,5 @@ rollout:
   preferredLeader: postgres-1  # optional; the member that should be the leader when an apply finishes
   # preferredZone: fsn1        # instead of preferredLeader: the zone in which the leader should run
   # Optional. How quickly the cluster fails over when the leader stops responding: fast, balanced or
-  # conservative. docs/failover.md describes the risk of each. By default Patroni's timeouts are left unchanged.
+  # conservative. docs/failover.md describes the risk of each.
   failover: balanced

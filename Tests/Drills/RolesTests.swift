@@ -103,12 +103,11 @@ extension LabTests {
             }
             #expect(try !ports.contains { try Self.letsIn($0) })
             #expect(try apply().text.contains("the manifest no longer lists web;"))
-            #expect(try Self.letsIn(5000, "second-of-web"))
+            #expect(try !Self.letsIn(5000, "second-of-web"))
             #expect(
                 try Matriarch.run("apply", try manifest("web: drop").write(), "--yes").status
                     == 3)
             try apply("web: drop", "--accept", "data-loss")
-            #expect(try !Self.letsIn(5000, "second-of-web"))
             for load in loads {
                 load.ring()
                 let outcome = load.wait()

@@ -20,6 +20,7 @@ package struct Topology: Hashable, Sendable {
     /// Nodes whose docker can ask a container that starts more often than one that runs.
     package var withStartInterval: Set<NodeName> = []
     var encryption = Encryption()
+    var removedKeys = RemovedKeys()
     var backupKeyring = BackupKeyring()
     /// The databases that each server's pooler has had an entry for since a migration.
     var namedDatabases: [NodeName: Set<String>] = [:]

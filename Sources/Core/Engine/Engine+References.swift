@@ -1,15 +1,14 @@
-/// Keeps the servers' `SecretReferences` and `DeclaredKeys` current. These records cause no step, so a failure is not
-/// an error.
+/// Keeps the servers' `SecretReferences` and `DeclaredKeys` current. A failure is not an error, because the plan may
+/// be what frees a full disk, and the next apply writes the records again.
 extension Engine {
-    /// The servers whose record differs, if the whole manifest is in force.
-    /// - Parameter orMissing: also the servers of the cluster that have no record.
-    func outdatedReferences(in look: Look, orMissing: Bool) -> [NodeName] {
+    /// The servers of the cluster whose record differs or is missing, if the whole manifest is in force.
+    func outdatedReferences(in look: Look) -> [NodeName] {
         guard session.goal.policy.appliesManifest, look.plan.isEmpty,
             !look.plan.isWithoutWritePause,
             !look.plan.notes.contains(where: { [.changePostponed, .notCompared].contains($0.code) })
         else { return [] }
         let current = SecretReferences(session.desired).references
-        let keys = declaredKeys(in: look)
+        let keys = Set(look.keysAfterApply.keys)
         return look.reached.filter { name in
             guard let node = look.observed.nodes[name]?.value else { return false }
             let differences = [
@@ -17,24 +16,31 @@ extension Engine {
                 node.declaredKeys.map { $0 != keys },
             ]
             return differences.contains {
-                $0 ?? (orMissing && node.files[Project.composePath]?.isSigned == true)
+                $0 ?? (node.files[Project.composePath]?.isSigned == true)
             }
         }
     }
 
-    /// A removed key stays in the record until a complete comparison has shown that its value is no longer in force.
-    private func declaredKeys(in look: Look) -> Set<String> {
-        let recorded = look.observed.nodes.values.flatMap { $0.value?.declaredKeys ?? [] }
-        return look.removedKeys.union(DeclaredKeys(session.desired).keys)
-            .union(look.plan.notCompared.isEmpty ? [] : recorded)
+    /// Records the manifest's new keys on the members' servers, before any step brings them into force.
+    func recordNewKeys(of look: Look, under lock: ClusterLock) async {
+        guard session.goal.policy.appliesManifest else { return }
+        let record = look.keysBeforeApply
+        let nodes = Set(look.topology.members.map(\.node)).filter {
+            look.observed.nodes[$0]?.value?.declaredKeys != Set(record.keys)
+        }
+        await write([DeclaredKeys.note.file(record)], on: nodes.sorted(), under: lock)
     }
 
     func recordReferences(on nodes: [NodeName], of look: Look, under lock: ClusterLock) async {
-        let desired = session.desired
-        let keys = DeclaredKeys.note.file(DeclaredKeys(keys: declaredKeys(in: look)))
+        let files = [
+            SecretReferences(session.desired).file, DeclaredKeys.note.file(look.keysAfterApply),
+        ]
+        await write(files, on: nodes, under: lock)
+    }
+
+    private func write(_ files: [FileSpec], on nodes: [NodeName], under lock: ClusterLock) async {
         guard !nodes.isEmpty,
-            let command = try? Command.writeFiles(
-                [SecretReferences(desired).file, keys], in: desired.project)
+            let command = try? Command.writeFiles(files, in: session.desired.project)
         else { return }
         let shell = world(under: lock)
         await withTaskGroup(of: Void.self) { group in
@@ -44,9 +50,9 @@ extension Engine {
         }
     }
 
-    /// A reference to another secret with the same value needs no step, but previews would keep reporting it.
+    /// An edit can need no step, as when it declares a value that is in force, or names a secret with the same value.
     func updateReferences(after look: Look) async {
-        let nodes = outdatedReferences(in: look, orMissing: false)
+        let nodes = outdatedReferences(in: look)
         guard !nodes.isEmpty, let order = try? await user.consent(to: look),
             let lock = try? await lock(look.reached, for: look, order)
         else { return }

@@ -77,6 +77,7 @@ package struct Engine: Sendable {
             stepCount: current.plan.steps.count, startedAt: timestamp(),
             rendering: Blueprint.rendering(of: desired))
         await append(record, to: lock.nodes)
+        await recordNewKeys(of: current, under: lock)
         let report = await run(current, under: lock)
         record.ending = ApplyRecord.Ending(report, at: timestamp())
         // A completed destroy has removed the history, and must not create it again.
@@ -98,7 +99,7 @@ package struct Engine: Sendable {
             var last = try await look()
             // Patroni applies parameters and chooses a synchronous standby in its next loop.
             let late = time.now + .seconds(last.observed.turn + 5)
-            while last.hasMoreUnusedParameters(than: current)
+            while last.awaitsParameters(of: current)
                 || session.goal.policy.appliesManifest && last.awaitsSynchronousStandby,
                 time.now < late
             {
@@ -113,7 +114,7 @@ package struct Engine: Sendable {
                 last = try await look()
             }
             await recordReferences(
-                on: outdatedReferences(in: last, orMissing: true), of: last, under: lock)
+                on: outdatedReferences(in: last), of: last, under: lock)
             user.tell(.completed(last.omittingNotes(of: [shown, current])))
             guard last.plan.isEmpty else { throw .remains(session.goal) }
             guard last.plan.withoutEffect.isSubset(of: shown.plan.withoutEffect) else {

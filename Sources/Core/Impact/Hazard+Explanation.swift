@@ -48,11 +48,16 @@ extension Hazard {
                 "Check that they belong to this cluster; see docs/takeover.md."
             )
         case .singleCopy:
-            ("Only one member will have the data, so there is no failover.", "Take a backup.")
+            (
+                "Either only one member will have the data, so there is no failover, or synchronous"
+                    + " replication ends, so a failover can lose confirmed commits.",
+                "Take a backup, or keep `postgres.synchronous`."
+            )
         case .closePorts:
             (
-                "Containers accept connections that the manifest does not allow. They stay open until you"
-                    + " accept this hazard, and the rest of the plan is applied meanwhile.",
+                "Containers accept connections that the manifest does not allow. If no earlier manifest"
+                    + " allowed them either, they stay open until you accept this hazard, and the rest of"
+                    + " the plan is applied meanwhile.",
                 "Check that no client relies on these connections; see docs/network.md."
             )
         case .archiveGap:

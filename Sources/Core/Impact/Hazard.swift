@@ -58,7 +58,7 @@ extension Hazard {
         case .dataLoss: "data is deleted or replaced"
         case .outage: "applications may fail during the change"
         case .adopt: "Matriarch adopts or removes something that it did not create"
-        case .singleCopy: "only one copy of the data remains"
+        case .singleCopy: "the data, or its newest commits, will have only one copy"
         case .closePorts: "external clients can no longer connect to these ports"
         case .archiveGap: "the WAL archive may be left with a permanent gap"
         case .loginOptions: "PgBouncer refuses logins with options that it ignores today"

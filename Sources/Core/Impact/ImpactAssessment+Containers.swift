@@ -69,7 +69,14 @@ extension ImpactAssessment {
             if live.state == .running {
                 impacts += interruption(of: ContainerAddress(spec.service, on: spec.node), .service)
             }
-        case .etcd, .component: break
+        case .etcd:
+            if let old = EtcdUpgrade.Version(live.image), let new = EtcdUpgrade.Version(spec.image),
+                old.minor < new.minor
+            {
+                impacts.append(
+                    Impact(.irreversible, "etcd cannot return to version 3.\(old.minor)"))
+            }
+        case .component: break
         }
         return impacts
             + changes(of: spec).flatMap { change -> [Impact] in
@@ -176,7 +183,8 @@ extension ImpactAssessment {
             case .memory: new.memory?.bytes ?? .max < live.memory?.bytes ?? .max
             case .cpus: (new.cpus ?? .infinity) * 1e9 < Double(live.nanoCPUs ?? .max)
             case .sharedMemory:
-                new.sharedMemory?.bytes ?? .max < (live.sharedMemory ?? .mebibytes(64)).bytes
+                (new.sharedMemory ?? .mebibytes(64)).bytes
+                    < (live.sharedMemory ?? .mebibytes(64)).bytes
             default: false
             }
         }.map { Impact(.lowerLimits, "\(spec.service) is limited to \($0.field): \($0.new)") }

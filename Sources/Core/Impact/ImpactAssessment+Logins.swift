@@ -66,6 +66,15 @@ extension ImpactAssessment {
             }
             if roles.isEmpty { return nil }
         }
+        if difference.outcome == .admitted, !roles.isEmpty, let catalog {
+            // The plan ends the login of a former role before it lifts that role's rules.
+            let ended = Set(draft.roleChanges.filter(\.endsSessions).map(\.name))
+            roles.removeAll {
+                desired.postgres.catalog.roles[$0] == nil
+                    && (ended.contains($0) || catalog.roles[$0]?.login == false)
+            }
+            if roles.isEmpty { return nil }
+        }
         let who = roles.isEmpty ? "clients" : "clients of \(roles.abridged)"
         let isAnywhere = difference.sources.contains(LoginComparison.anywhere[0])
         let sources = difference.sources.map {

@@ -5,10 +5,8 @@ extension ImpactAssessment {
     func impacts(of task: GiveRoles) -> [Impact] {
         guard !situation.isFirstStart, let catalog else { return [] }
         let privileged = privilegedGroups(in: catalog)
-        let all = task.changes.flatMap { change in
-            desired.postgres.catalog.roles[change.name].map {
-                impacts(of: change, from: catalog.roles[change.name] ?? .init(), to: $0, privileged)
-            } ?? []
+        let all = task.changes.flatMap {
+            impacts(of: $0, from: catalog.roles[$0.name] ?? .init(), privileged)
         }
         // A cluster may have thousands of roles.
         let rest = all.dropFirst(100).map {
@@ -18,10 +16,9 @@ extension ImpactAssessment {
     }
 
     private func impacts(
-        of change: RoleChange, from old: ObservedCatalog.Role, to new: Catalog.Role,
-        _ privileged: Set<String>
+        of change: RoleChange, from old: ObservedCatalog.Role, _ privileged: Set<String>
     ) -> [Impact] {
-        let role = "the role \(change.name)"
+        let (role, new) = ("the role \(change.name)", change.role)
         let couldLogIn = old.login && old.connections != 0
         let canLogIn = (new.mayLogIn ?? old.login) && new.connections != 0
         var impacts: [Impact] = []
@@ -36,6 +33,11 @@ extension ImpactAssessment {
                 impacts.append(
                     Impact(.lowerLimits, "\(role) is limited to \(plural(limit, "connection"))"))
             }
+        }
+        if couldLogIn { impacts += lossOfPassword(by: change, from: old) }
+        if change.endsSessions {
+            impacts.append(
+                Impact(.accessLost, "the sessions of \(role) on the leader are terminated"))
         }
         for attribute in Catalog.Attribute.allCases {
             let had = old.attributes?.contains(attribute.rawValue) == true
@@ -56,6 +58,18 @@ extension ImpactAssessment {
                     .accessGained, "\(role) gains \(Self.privileges(of: $0))",
                     requires: privileged.contains($0) ? .privilegedRole : nil)
             }
+    }
+
+    /// A role that could log in before any apply allowed it may have had the same password all along. Removing that
+    /// password is then more than a revert.
+    private func lossOfPassword(by change: RoleChange, from old: ObservedCatalog.Role) -> [Impact] {
+        let text = "the password of the role \(change.name) no longer works"
+        guard old.hasGivenLogin != true else {
+            return change.losesPassword ? [Impact(.accessLost, text)] : []
+        }
+        guard change.losesPassword || change.endsSessions else { return [] }
+        let advice = "; to keep it, declare the role with password: keep"
+        return [Impact(.accessLost, text + advice, requires: .passwords)]
     }
 
     /// Compares a role's or a database's settings with those that its sessions had before.
@@ -131,17 +145,13 @@ extension ImpactAssessment {
     }
 
     private func impactsOfOwner(in task: GiveDatabase) -> [Impact] {
-        guard let old = catalog?.databases[task.name]?.owner,
-            let new = desired.postgres.catalog.databases[task.name]?.owner, old != new
-        else { return [] }
+        guard let old = catalog?.databases[task.name]?.owner, let new = task.owner else {
+            return []
+        }
+        let loss = Impact(.accessLost, "the role \(old) no longer owns the database \(task.name)")
         let gain = Impact(
             .accessGained, "the role \(new) owns the database \(task.name), and can drop it")
-        return old == "postgres"
-            ? [gain]
-            : [
-                Impact(.accessLost, "the role \(old) no longer owns the database \(task.name)"),
-                gain,
-            ]
+        return (old == "postgres" ? [] : [loss]) + (new == "postgres" ? [] : [gain])
     }
 
     /// The impact of creating the manifest's database, and the roles and schemas that Supabase needs in it.

@@ -21,7 +21,9 @@ extension ImpactAssessment {
             }.keys.sorted()
         }
         // Patroni drops a slot that it no longer ignores. Ignoring more slots is harmless.
-        let ignoresMore = Set(old.items("ignore_slots")).isSubset(of: new.items("ignore_slots"))
+        // A migration's block can be removed only after its slot has been dropped.
+        let ignoresMore = Set(old.items("ignore_slots")).subtracting([Migration.rollbackSlot])
+            .isSubset(of: new.items("ignore_slots"))
         let usage = [old, new].map { $0["postgresql"]?["use_slots"] != .bool(false) }
         let others = Impact(
             .dataLost, "Patroni may drop replication slots that it keeps today", requires: .dataLoss
@@ -30,7 +32,15 @@ extension ImpactAssessment {
         let settings = [old, new].map { value in
             PublicSettings.patroni(assessed.reduce(value) { $0.setting($1, to: nil) }).leaves
         }
+        let endsSynchronous =
+            Rules.synchronousStandbys(old) > 0 && Rules.synchronousStandbys(new) == 0
+            && draft.topology.members.count > 1
+        let asynchronous = Impact(
+            .reducedProtection,
+            "a failover can lose confirmed commits, because synchronous replication ends",
+            requires: .singleCopy)
         return (ignoresMore && usage != [true, false] ? [] : [others])
+            + (endsSynchronous ? [asynchronous] : [])
             + slots.map {
                 Impact(
                     .dataLost,
@@ -60,8 +70,10 @@ extension ImpactAssessment {
                     "tools that change the cluster through Patroni's API need its new password"))
         }
         if old["restapi"]?["certfile"] == nil, new["restapi"]?["certfile"] != nil {
-            impacts.append(
-                Impact(.accessLost, "monitoring must use HTTPS for Patroni, etcd and HAProxy"))
+            impacts += [
+                Impact(.irreversible, "TLS cannot be disabled again"),
+                Impact(.accessLost, "monitoring must use HTTPS for Patroni, etcd and HAProxy"),
+            ]
         }
         var covered = ["postgresql.pg_hba", "restapi.authentication"]
         if Backups.hasProgram(live), desired.components[Backups.self] == nil {

@@ -65,7 +65,11 @@ final class ImpactAssessment {
         case is RemoveContainer:
             [Impact(.accessLost, "the cluster stops, and no client can connect any more")]
         case let task as RemoveRemnant: impacts(of: task)
-        case is PrepareDatabase: impactsOfDatabaseSetup
+        case let task as PrepareDatabase:
+            impactsOfDatabaseSetup
+                + task.formerRoles.map {
+                    Impact(.accessLost, "the role \($0) can no longer log in")
+                }
         case let task as DropDatabase:
             [Impact(.dataLost, "the database \(task.name) is deleted", requires: .dataLoss)]
         case let task as DropRole:

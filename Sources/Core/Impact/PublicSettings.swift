@@ -29,9 +29,7 @@ enum PublicSettings {
         case DeclaredKeys.note.path:
             (try? JSONText.value(of: text.utf8))?.texts("keys").reduce(into: [:]) { $0[$1] = "" }
         case PreparedDatabase.note.path:
-            (try? JSONText.value(of: text.utf8))?["database"]?.string.map {
-                ["database": $0.cut(toBytes: 64)]
-            }
+            (try? JSONText.value(of: text.utf8)).flatMap(PreparedDatabase.publicSettings)
         default: nil
         }
     }

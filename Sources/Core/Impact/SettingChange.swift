@@ -111,10 +111,10 @@ enum SettingRule: Sendable {
         }
     }
 
-    /// Also reads the values of `synchronous_mode` and `wal_level`.
+    /// Also reads the values of `wal_level`.
     private static func flag(_ text: String) -> Bool? {
         switch text.lowercased() {
-        case "on", "true", "yes", "1", "quorum", "logical": true
+        case "on", "true", "yes", "1", "logical": true
         case "off", "false", "no", "0", "replica", "hot_standby": false
         default: nil
         }

@@ -56,8 +56,8 @@ extension SettingRule.Table {
         "synchronous_mode_strict": .either(
             .switching(to: true, .reducedProtection, "writes stop while no replica is available"),
             .switching(to: false, .reducedProtection, "commits continue without any replica")),
-        "synchronous_mode": .switching(
-            to: false, .reducedProtection, "a failover can lose confirmed commits"),
+        // The patch as a whole decides whether commits still wait for a replica.
+        "synchronous_mode": .harmless,
         "synchronous_node_count": .lowering(
             .reducedProtection, "fewer replicas confirm each commit"),
         "maximum_lag_on_failover": .either(

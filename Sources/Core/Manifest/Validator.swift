@@ -29,6 +29,12 @@ struct Validator {
                 return mismatch(node, shape, path, place, hint: "write { \(key.name): \(text) }")
             }
             guard let fitting = shapes.first(where: { $0.fitsKind(of: node) }) else { return }
+            // Any other word in place of a secret's name may be the secret, and is not repeated.
+            if case .words(let words) = fitting, !words.contains(node.scalar?.string ?? ""),
+                let object = shape.object, object.insteadOfText != nil
+            {
+                return check(node, .object(object), path: path, place: place)
+            }
             check(node, fitting, path: path, place: place)
         case (.list(let inner, let least), .sequence(let items)):
             if items.count < least {

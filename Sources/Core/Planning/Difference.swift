@@ -33,6 +33,7 @@ package struct ContainerDifference {
     var isOnSingleServer = false
     /// `PostgresActivity.fenceProgram` of a running member.
     var fenceProgram: String?
+    var removedKeys = RemovedKeys()
 
     /// Made by Matriarch: then what is not declared must not be there either. Of a container made
     /// by hand only the declared fields count.
@@ -328,6 +329,10 @@ package struct ContainerDifference {
         // Who declares none has what the server's docker gives to all (default-shm-size).
         if let shared = wanted.sharedMemory {
             compare(.sharedMemory, live.sharedMemory ?? .mebibytes(64), shared) { $0.description }
+        } else if let size = live.sharedMemory,
+            removedKeys.contains(.sharedMemory(spec.service, size))
+        {
+            compare(.sharedMemory, size, nil) { $0.description }
         }
         return changes
     }

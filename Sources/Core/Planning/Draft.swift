@@ -53,8 +53,6 @@ package final class Draft {
     var firstStart: StepID?
     /// The readings that the `StartOrder` needs, once a step depends on it.
     var dataQuestions: Set<ReadingNeed> = []
-    /// The `DeclaredKeys` that have left the manifest and are still in force.
-    var removedKeys: Set<String> = []
     /// Members that this plan makes, starts, restarts, recreates or clones anew: they start with
     /// what is configured by then.
     private(set) var restarted: Set<MemberName> = []

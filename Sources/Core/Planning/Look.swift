@@ -10,8 +10,6 @@ package struct Look: Sendable {
     var changesPostgresImage = false
     /// The readings of the members' data that decide which member starts first.
     var dataQuestions: Set<ReadingNeed> = []
-    /// The `DeclaredKeys` that have left the manifest and are still in force.
-    var removedKeys: Set<String> = []
 
     package var observed: Observed { health.observed }
     package var topology: Topology { blueprint.topology }
@@ -32,7 +30,7 @@ extension Look {
             let settings = observed.configuration?.value
         else { return false }
         return ConfigurationDifference.patch(
-            from: settings, to: desired.postgres.configuration, key: observed.key) == nil
+            from: settings, to: topology.wantedConfiguration(observed), key: observed.key) == nil
     }
 
     /// What Postgres has to be asked for this plan, besides its vitals: how large the leader is, and which of its

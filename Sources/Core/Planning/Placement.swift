@@ -1,6 +1,6 @@
 /// Which members there are to be, where, and which have to go.
 ///
-/// Placement is sticky: what runs stays where it runs, with the ports it has.
+/// Placement is sticky: what runs stays where it runs, and keeps its ports except for `PortResets`.
 package struct Placement: Sendable {
     package var topology: Topology
     /// Live members that the manifest has no room for, in the order in which they go.
@@ -24,6 +24,7 @@ package struct Placement: Sendable {
         topology = Topology(
             desired: desired, members: solver.placed.values.sorted { $0.name < $1.name },
             dataSources: desired.dataSources(of: solver.homes, observed))
+        topology.removedKeys = solver.removedKeys
         leaving = solver.leaving
         strangers = solver.strangers
         blockers = solver.blockers + [desired.lastServerBlocker].compactMap(\.self)
@@ -42,6 +43,8 @@ private struct PlacementSolver {
     var leaving: [MemberName] = []
     var strangers: Set<MemberName> = []
     var blockers: [Blocker] = []
+    let removedKeys: RemovedKeys
+    private let resetPorts: [MemberName: MemberPorts]
     private var usedPorts: [NodeName: Set<UInt16>]
 
     init(_ desired: Desired, _ observed: Observed) {
@@ -53,8 +56,11 @@ private struct PlacementSolver {
         unknownNodes = desired.nodes.map(\.name).filter { observed.nodes[$0]?.value == nil }
         zones = desired.nodes.reduce(into: [:]) { $0[$1.name] = $1.zone }
         usedPorts = Self.takenPorts(desired, observed)
+        removedKeys = RemovedKeys(desired, observed)
+        resetPorts = PortResets.ports(
+            of: live.values, desired, removed: removedKeys, taken: usedPorts)
         for member in live.values {
-            if let ports = member.ports {
+            for ports in [member.ports, resetPorts[member.name]].compactMap(\.self) {
                 usedPorts[member.node, default: []].formUnion([ports.postgres, ports.patroni])
             }
         }
@@ -159,7 +165,9 @@ private struct PlacementSolver {
                         + " \(pin.name) from the manifest. An existing member cannot be moved"
                         + " to another server.")
             }
-            let ports = pin.ports ?? live[pin.name]?.ports ?? freePorts(on: pin.node)
+            let ports =
+                pin.ports ?? resetPorts[pin.name] ?? live[pin.name]?.ports
+                ?? freePorts(on: pin.node)
             place(PlacedMember(name: pin.name, node: pin.node, ports: ports, pin: pin))
         }
     }
@@ -206,7 +214,7 @@ private struct PlacementSolver {
         }
         wanted.sort { $0.precedes($1) }
         for member in wanted.prefix(room).map(\.member) {
-            let ports = member.ports ?? freePorts(on: member.node)
+            let ports = resetPorts[member.name] ?? member.ports ?? freePorts(on: member.node)
             place(PlacedMember(name: member.name, node: member.node, ports: ports))
         }
         leaving = strangers.sorted() + wanted.dropFirst(room).map(\.member.name).reversed()

@@ -43,7 +43,9 @@ package enum Planner {
         let policy = goal.policy
         var placement = Placement(desired, observed)
         let exposures = Exposures.find(placement.topology, observed)
-        let isClosing = options.accepted.contains(.closePorts)
+        let isClosing =
+            options.accepted.contains(.closePorts)
+            || policy.appliesManifest && placement.topology.removedKeys.hasOpening
         placement.topology.remember(observed, exposures: isClosing ? [:] : exposures)
         try placement.topology.learnAuthority(
             from: secrets, observed, mayEndFormer: options.accepted.contains(.authority))
@@ -81,8 +83,7 @@ package enum Planner {
             plan: plan.redacted(by: redactor, onlyQuotes: blueprint.secrets == nil),
             blueprint: blueprint,
             leftAlone: Set(situation.inMaintenance.keys),
-            changesPostgresImage: draft.changesPostgresImage, dataQuestions: draft.dataQuestions,
-            removedKeys: draft.removedKeys)
+            changesPostgresImage: draft.changesPostgresImage, dataQuestions: draft.dataQuestions)
     }
 
     /// The checks and reports that apply to the steps of any goal.
@@ -133,6 +134,7 @@ package enum Planner {
         // etcd, without which no member may be touched.
         EtcdStage(draft).plan()
         // The members of Postgres.
+        CatalogStage(draft).endRestrictedLogins()
         UpgradeStage(draft).checkImage()
         if !UpgradeStage(draft).repairMismatchedReplicas() {
             InPlaceStage(draft).plan()

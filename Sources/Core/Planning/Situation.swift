@@ -78,7 +78,8 @@ package final class Situation {
                     imageID: node.images[spec.image]?.id,
                     isOnSingleServer: desired.isSingleNode,
                     fenceProgram: observed.activity?[MemberName(address.service.rawValue)]?.value?
-                        .fenceProgram
+                        .fenceProgram,
+                    removedKeys: topology.removedKeys
                 )
                 var changes = difference.changes
                 if !changes.isEmpty, difference.wereTried(changes) {
@@ -109,10 +110,7 @@ package final class Situation {
 
     private(set) lazy var startOrder = StartOrder(self)
     private(set) lazy var budget = Budget(topology, observed)
-    /// The `DeclaredKeys` of the last apply, from the leader's server if that has them.
-    private(set) lazy var recordedKeys =
-        ([health.leader.flatMap { live[$0]?.node }].compactMap(\.self) + desired.nodes.map(\.name))
-        .lazy.compactMap { self.node($0)?.declaredKeys }.first ?? []
+    private(set) lazy var wantedConfiguration = topology.wantedConfiguration(observed)
 
     /// Containers that are as declared, or count as that.
     private(set) lazy var unchanged = containers.compactMapValues { standing in

@@ -20,8 +20,8 @@ extension ProblemCode {
         remedy: """
             Read the member's log with `matriarch logs cluster.yaml MEMBER --errors`. `matriarch \
             apply` starts a stopped member with its existing data, and `matriarch start` unpauses \
-            a paused container. If the problem began with a new image or setting, first restore \
-            the old value, or `null` if there was none.
+            a paused container. If the problem began with a new image or setting, first revert \
+            that change.
 
             If the server is down, bring it back or replace it (docs/replace-server.md).
             """)

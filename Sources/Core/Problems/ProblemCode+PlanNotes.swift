@@ -3,7 +3,6 @@ extension ProblemCode {
         title: "Notes in plans",
         codes: [
             .containerAdopted, .notInManifest, .changePostponed, .notCompared, .observationOutdated,
-            .settingLeftInForce,
             .writePausePostponed,
             .changeHadNoEffect, .plannedWithoutSecrets, .procedureUnfinished,
         ])
@@ -11,7 +10,7 @@ extension ProblemCode {
     /// The notes that say that a declared setting is not in force.
     static let driftNotes: Set<ProblemCode> = [
         .changeHadNoEffect, .plaintextStillAccepted, .portsStillOpen, .caPreviousTrusted,
-        .settingOverridden, .rolePasswordChanged, .settingLeftInForce,
+        .settingOverridden, .rolePasswordChanged,
     ]
 
     static let containerAdopted = Self(
@@ -30,13 +29,13 @@ extension ProblemCode {
         cause: """
             Matriarch found something that the manifest does not declare, and leaves it unchanged: a container that \
             Matriarch did not create, a Patroni setting, a permanent replication slot, a role membership \
-            (`memberOf`), or a pending restart for a parameter that the manifest does not set. This note does not \
+            (`memberOf`), a role with access to a database, or a pending restart for a parameter that the manifest does not set. This note does not \
             block `apply`.
             """,
         remedy: """
             No action is needed for a container or a role membership.
 
-            Removing a Patroni setting or a permanent slot from the manifest does not remove it from the cluster. If \
+            No apply has recorded the Patroni setting or the permanent slot as declared, so no plan removes it. If \
             nothing needs it, set it to `null` under `postgres.configuration` and apply. Do not leave an unused slot \
             in place, because every member retains WAL for it.
 
@@ -62,19 +61,6 @@ extension ProblemCode {
             these files if their containers change, but cannot detect manual edits to them.
             """,
         remedy: "Run `matriarch observe` again.")
-
-    static let settingLeftInForce = Self(
-        "setting-left-in-force", "A setting is still in force after its key was removed",
-        cause: """
-            Patroni keeps its dynamic configuration, and a role keeps its attributes, until they are changed. \
-            Removing the key, for example by reverting a commit, does not reset the value. Matriarch reports that as \
-            drift, but does not reset the value itself, because the default may be less safe.
-            """,
-        remedy: """
-            To reset a setting, set it to `null` under `postgres.configuration`. To reset an attribute, set it to \
-            `false`. For the settings that `postgres.synchronous` and \
-            `rollout.failover` made, choose `false` and `balanced`. You can remove the key after the apply. To keep the value, declare it again.
-            """)
 
     static let changePostponed = Self(
         "change-postponed", "A change is postponed until the cluster is ready",

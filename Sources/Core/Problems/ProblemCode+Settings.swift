@@ -35,13 +35,18 @@ extension ProblemCode {
 
     static let slotsNeedWalLevel = Self(
         "slots-need-wal-level",
-        "Logical slots cannot be added until the new wal_level takes effect",
+        "The replication slots need another wal_level, or a higher max_replication_slots",
         cause: """
-            The plan adds logical replication slots while a change of `wal_level` is not yet in effect on the \
+            Either the plan adds logical replication slots while a change of `wal_level` is not yet in effect on the \
             leader. Patroni would create the slots only after the apply has finished, and would then restart the \
-            replicas on its own to copy the slots.
+            replicas on its own to copy the slots. Or the plan lowers `wal_level` or `max_replication_slots` below \
+            what the existing slots need, for example because a key or the `migration` block was removed. PostgreSQL \
+            would then not start.
             """,
-        remedy: "Apply in two steps: first `wal_level: logical`, then `postgres.slots`.")
+        remedy: """
+            Apply in two steps. To add slots, first set `wal_level: logical`, and then `postgres.slots`. To lower a \
+            parameter, keep its value in the manifest until the slots have been dropped.
+            """)
 
     static let slotsKeyConflict = Self(
         "slots-key-conflict", "Permanent slots are defined under two keys",

@@ -39,10 +39,7 @@ package struct PlanReport: Sendable {
     }
     /// Counts the notes in `notInForce`, for a headline.
     var driftWithoutSteps: [String] {
-        let removed = notInForce.count { $0.problemCode == .settingLeftInForce }
-        let declared = notInForce.count - removed
-        return (declared == 0 ? [] : ["\(plural(declared, "declared setting")) not in force"])
-            + (removed == 0 ? [] : ["\(plural(removed, "removed setting")) still in force"])
+        notInForce.isEmpty ? [] : ["\(plural(notInForce.count, "declared setting")) not in force"]
     }
     /// Names the parts that were not compared, safe to show; `nil` if there are none.
     var notCompared: String? {

@@ -188,6 +188,9 @@ final class Controller: NodeShell, WebClient, NodeHolder {
 
     func perform(_ command: Command, on node: NodeName) async throws(NoAnswer) -> CommandResult {
         if command.summary == HistoryCommands.appending { return try remember(command, on: node) }
+        if command.summary == "write \(DeclaredKeys.note.path)" {
+            return try record(command, on: node)
+        }
         // The simulated archive is never behind.
         if command.script.text.hasSuffix(" flush\n") { return CommandResult(status: .exited(0)) }
         if let result = try await performForFailoverTest(command, on: node) { return result }
@@ -274,6 +277,21 @@ final class Controller: NodeShell, WebClient, NodeHolder {
             WrittenFile(path: $0, file: WorldFile(content: $1 + "\n", mode: 0o600))
         }
         return .write(files, composed: nil)
+    }
+
+    /// The record of declared keys before the first step. The engine continues whatever becomes of it.
+    private func record(_ command: Command, on node: NodeName) throws(NoAnswer) -> CommandResult {
+        let isReached = world.look { world in
+            guard world.controllers[number]?.isAlive == true, world.logsInto(node),
+                case .plain(let text) = command.script.input
+            else { return false }
+            let file = WrittenFile(
+                path: DeclaredKeys.note.path, file: WorldFile(content: text, mode: 0o644))
+            _ = world.perform(.write([file], composed: nil), on: node)
+            return true
+        }
+        guard isReached else { throw .unreachable("no route to host") }
+        return CommandResult(status: .exited(0))
     }
 
     /// A line of the history: nothing else rests on it.

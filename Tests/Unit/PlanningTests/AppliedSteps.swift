@@ -16,6 +16,48 @@ struct AppliedSteps {
         try self.world.observeConverged(leader: leader)
     }
 
+    init(_ cluster: RunningCluster) throws {
+        world = World(cluster.desired)
+        (world.secrets, world.observed) = (
+            cluster.secrets, try cluster.observed(for: cluster.desired)
+        )
+        catalog = world.observed.catalog.value ?? catalog
+        hasBackup = cluster.desired.components[Backups.self] != nil
+    }
+
+    /// Declares another manifest, and plans it with consent to every hazard.
+    mutating func plan(_ cluster: RunningCluster) throws -> Look {
+        world.observed = RunningCluster.observed(
+            world.observed, of: world.desired, for: cluster.desired)
+        world.secrets = cluster.secrets
+        try declare(cluster.desired)
+        return try look()
+    }
+
+    private func look() throws -> Look {
+        try Planner.propose(
+            desired: world.desired, secrets: world.secrets, observed: world.observed,
+            options: PlanOptions(accepting: Set(Hazard.allCases)))
+    }
+
+    /// Does what the engine does: the records and the steps. The next plan must be empty.
+    mutating func apply(_ planned: Look, atMost applies: Int) throws {
+        record(planned.keysBeforeApply)
+        for step in planned.plan.steps { try perform(step, of: planned) }
+        let last = try look()
+        if last.plan.hasDrift, applies > 1 { return try apply(last, atMost: applies - 1) }
+        guard !last.plan.hasDrift else {
+            throw Scenario.Mistake(description: "the plan after the apply is\n\(last.plan)")
+        }
+        record(last.keysAfterApply)
+    }
+
+    mutating func record(_ keys: DeclaredKeys) {
+        for node in world.desired.nodes {
+            world.observed.write([DeclaredKeys.note.file(keys)], on: node.name)
+        }
+    }
+
     /// Whether a role of the manifest exists and has the attribute LOGIN.
     func mayLogIn(_ role: String) -> Bool { catalog.roles[role]?.login == true }
 
@@ -44,7 +86,15 @@ struct AppliedSteps {
             }
         case .container(.create, let address, _), .container(.recreate, let address, _):
             create(address, as: blueprint)
+        case .container(.limit, let address, _):
+            let limits = blueprint.spec(address)?.resources
+            world.change(container: address.service, on: address.node) {
+                ($0.memory, $0.nanoCPUs) = (limits?.memory, limits?.cpus.map { Int64($0 * 1e9) })
+            }
+        case .etcd(let verb, let name): change(etcd: name, verb, blueprint)
         case .container(.remove, let address, _):
+            let member = MemberName(address.service.rawValue)
+            (world.observed.members[member], world.observed.views[member]) = (nil, nil)
             world.change(address.node) { (shown: inout ObservedNode) in
                 shown.containers.removeAll { $0.service == address.service }
             }
@@ -71,8 +121,15 @@ struct AppliedSteps {
         let facts = Facts(blueprint: blueprint, observed: world.observed)
         let home = try facts.seen(leader).node
         switch task {
-        case is Checkpoint, is any PreflightCheck: break
+        case is Checkpoint, is any PreflightCheck, is CheckOldKeys, is SaveEtcd, is MoveEtcdLead:
+            break
         case is MakeBackup: hasBackup = true
+        case is ChangePasswords: break
+        case is BackUpWithNewKey:
+            let note = BackupKeyring.note.file(blueprint.topology.backupKeyring.previous.count)
+            for member in blueprint.topology.members {
+                world.observed.write([note], on: member.node)
+            }
         case let task as GiveCertificates:
             world.observed.write(try task.files(facts), on: task.node)
         case let task as LoadFirewall:
@@ -81,7 +138,10 @@ struct AppliedSteps {
             }
             world.observed.write(
                 task.rules.map { [$0.file(of: world.desired)] } ?? [], on: task.node)
-        case let task as PrepareDatabase: world.observed.write(task.notes(blueprint), on: home)
+        case let task as PrepareDatabase:
+            for node in Set(task.formerLogins.keys).union([home]) {
+                world.observed.write(task.notes(blueprint), on: node)
+            }
         case _ where task.json["name"] == .string(Pooler.role):
             // The role of a former pooler is dropped, and the notes no longer mention it.
             let note = DatabaseText.noteOfStatements.file(blueprint.database.statements)
@@ -96,11 +156,9 @@ struct AppliedSteps {
             let node = try facts.seen(task.member).node
             try perform(.files(.write, [Project.composePath], on: node), later)
             create(ContainerAddress(task.member.service, on: node), as: later)
-        case let task as GiveRoles:
+        case let task as any CatalogTask:
             world.observed.write([ObservedCatalog.note.file(true)], on: home)
-            for change in task.changes { give(change.name, blueprint) }
-        case let task as LetGo:
-            for name in task.roles { catalog.roles[name]?.given = nil }
+            try catalog.perform(task, blueprint)
         default: throw Scenario.Mistake(description: "no effect is modelled for \(task)")
         }
     }
@@ -111,6 +169,36 @@ struct AppliedSteps {
         world.change(address.node) { (shown: inout ObservedNode) in
             shown.containers.removeAll { $0.service == address.service }
             shown.containers += [declared.container(address)].compactMap(\.self)
+        }
+        if case .postgres(let name)? = blueprint.spec(address)?.role {
+            world.observed.members[name] = world.observed.members[leader]
+        }
+    }
+
+    private mutating func change(
+        etcd name: EtcdName, _ verb: Action.EtcdVerb, _ blueprint: Blueprint
+    ) {
+        guard var answer = world.observed.etcd.min(by: { $0.key < $1.key })?.value.value else {
+            return
+        }
+        var peers = answer.members.filter { $0.label != name }
+        world.observed.etcd[name] = nil
+        if verb != .remove,
+            let member = world.desired.etcd.members.first(where: { $0.name == name })
+        {
+            let id = (peers.map(\.id).max() ?? 0) + 1
+            let url = EtcdAddress(of: member, in: world.desired).peerURL
+            peers.append(EtcdPeer(id: id, name: name.rawValue, peerURLs: [url]))
+            answer.memberID = id
+            world.observed.etcd[name] = .known(answer)
+            create(member.address, as: blueprint)
+        }
+        world.observed.etcd = world.observed.etcd.mapValues { reading in
+            reading.map {
+                var answer = $0
+                (answer.members, answer.leaderID) = (peers, peers[0].id)
+                return answer
+            }
         }
     }
 
@@ -124,13 +212,6 @@ struct AppliedSteps {
                 return answer
             }
         }
-    }
-
-    private mutating func give(_ name: String, _ blueprint: Blueprint) {
-        guard let role = world.desired.postgres.catalog.roles[name] else { return }
-        catalog.roles[name] = ObservedCatalog.Role(
-            login: role.mayLogIn ?? mayLogIn(name), connections: role.connections, given: [],
-            mark: PasswordMarks(blueprint)?.mark(of: name, role))
     }
 
     // MARK: - What the programs say

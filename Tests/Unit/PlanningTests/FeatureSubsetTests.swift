@@ -57,8 +57,7 @@ private enum Feature: CaseIterable {
         switch self {
         case .tls, .pooler, .firewall, .backups: "\(self): null"
         case .roles: "postgres: { roles: null }"
-        // A setting that only leaves the manifest stays in Patroni.
-        case .synchronous: "postgres: { synchronous: false }"
+        case .synchronous: "postgres: { synchronous: null }"
         }
     }
 }
@@ -103,18 +102,6 @@ private struct Walk {
         case .tls:
             return try expectRefusal(
                 of: feature, ["this container uses TLS, but the manifest has no tls block"])
-        case .roles:
-            let seen =
-                "the role's login restrictions (from, tls) would be removed while it can still log in"
-            try expectRefusal(of: feature, [seen, seen])
-            try change(
-                "disable roles",
-                by: """
-                    postgres:
-                      roles:
-                        app: { login: false, password: null, from: null }
-                        web: { login: false, password: null, from: null, tls: null }
-                    """)
         default: break
         }
         // The model of reachability has to notice a firewall, or it would prove nothing.
@@ -159,6 +146,7 @@ private struct Walk {
         }
         let before = access(servers)
         let isAnnounced = look.plan.steps.contains { $0.hazards.contains(.openPorts) }
+        servers.record(look.keysBeforeApply)
         for step in look.plan.steps {
             try servers.perform(step, of: look)
             guard !isAnnounced else { continue }

@@ -121,10 +121,8 @@ enum ImpactTable {
     }
 
     private static func words(_ outcome: String) -> String {
-        guard outcome != "drift same" else { return "stays in force, as drift" }
         let fixed = [
             "-": "", "same": "no step", "ok": "no disruption", "blocked": "blocked",
-            "drift": "drift until accepted",
         ]
         return outcome.components(separatedBy: " ").filter { $0 != "data-loss" }.map { word in
             fixed[word] ?? disruptions.first { $1 == word }?.key.words ?? kinds.first {

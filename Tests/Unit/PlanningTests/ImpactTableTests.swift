@@ -97,56 +97,28 @@ import Testing
     }
 }
 
-/// Plans the edits of rows. Many edits lead to the same declared state, which is built and planned only once.
+/// Plans the edits of rows, each pair of manifests only once.
 private struct Walk {
-    private let base: JSONValue
-    private var manifests: [JSONValue: RunningCluster?] = [:]
-    private var clusters: [Desired: RunningCluster] = [:]
+    private var clusters: TableClusters
     private var outcomes: [[ObjectIdentifier]: (words: String, plan: Plan?)] = [:]
     private var previewed: Set<[ObjectIdentifier]> = []
 
-    init() throws {
-        base = .object(try Scenario.parts(of: ImpactTable.text(of: "cluster.yaml"))[0])
-    }
+    init() throws { clusters = try TableClusters() }
 
     mutating func check(_ row: ImpactTable.Row, withPreviews: Bool) throws {
-        let manifest = base.changed(by: try ImpactTable.value(row.context))
-        let values = try row.values.map(ImpactTable.value)
-        for path in row.paths {
-            for (edit, expected) in row.outcomes {
-                let sides: [JSONValue?] =
-                    switch edit {
-                    case .add: [nil, values[0]]
-                    case .change: values
-                    case .remove: [values[0], nil]
-                    case .reorder: [values[0], .array(values[0].array?.reversed() ?? [])]
-                    }
-                let pair = sides.compactMap {
-                    cluster(manifest.replacing(at: path[...], with: $0) ?? .null)
-                }
-                let (words, plan) =
-                    pair.count == 2 ? try outcome(from: pair[0], to: pair[1]) : ("-", nil)
-                let place = "changes.txt:\(row.line): \(edit) \(path.joined(separator: "."))"
-                if words != expected {
-                    Issue.record(
-                        "\(place): expected “\(expected)”, planned “\(words)”\n\(plan?.description ?? "")"
-                    )
-                }
-                if withPreviews, let plan,
-                    previewed.insert(pair.map(ObjectIdentifier.init)).inserted
-                {
-                    try checkPreviews(of: plan, pair[0], pair[1], place)
-                }
+        for edit in try clusters.edits(of: row) {
+            let pair = [edit.old, edit.new].compactMap(\.self)
+            let (words, plan) =
+                pair.count == 2 ? try outcome(from: pair[0], to: pair[1]) : ("-", nil)
+            if words != edit.outcome {
+                Issue.record(
+                    "\(edit.place): expected “\(edit.outcome)”, planned “\(words)”\n\(plan?.description ?? "")"
+                )
+            }
+            if withPreviews, let plan, previewed.insert(pair.map(ObjectIdentifier.init)).inserted {
+                try checkPreviews(of: plan, pair[0], pair[1], edit.place)
             }
         }
-    }
-
-    private mutating func cluster(_ manifest: JSONValue) -> RunningCluster? {
-        if let known = manifests[manifest] { return known }
-        let cluster = RunningCluster(manifest).map { clusters[$0.desired] ?? $0 }
-        if let cluster { clusters[cluster.desired] = cluster }
-        manifests[manifest] = .some(cluster)
-        return cluster
     }
 
     private mutating func outcome(from old: RunningCluster, to new: RunningCluster) throws -> (
@@ -155,22 +127,20 @@ private struct Walk {
         let key = [ObjectIdentifier(old), ObjectIdentifier(new)]
         if let known = outcomes[key] { return known }
         let observed = try old.observed(for: new.desired)
-        guard var plan = Self.plan(new.desired, new.secrets, observed, accepting: [.passwords])
-        else { return ("-", nil) }
-        let isDrift = !plan.notInForce.isEmpty
-        if isDrift { plan = try #require(Self.plan(new.desired, new.secrets, observed)) }
-        let result = ((isDrift ? "drift " : "") + ImpactTable.outcome(of: plan), plan)
+        guard let plan = Self.plan(new.desired, new.secrets, observed) else { return ("-", nil) }
+        let result = (
+            (plan.notInForce.isEmpty ? "" : "drift ") + ImpactTable.outcome(of: plan), plan
+        )
         outcomes[key] = result
         return result
     }
 
     private static func plan(
-        _ desired: Desired, _ secrets: Secrets?, _ observed: Observed,
-        accepting hazards: Set<Hazard> = [.passwords, .closePorts]
+        _ desired: Desired, _ secrets: Secrets?, _ observed: Observed
     ) -> Plan? {
         try? Planner.propose(
             desired: desired, secrets: secrets, observed: observed,
-            options: PlanOptions(accepting: hazards, comparesReferences: true)
+            options: PlanOptions(accepting: [.passwords], comparesReferences: true)
         ).plan
     }
 

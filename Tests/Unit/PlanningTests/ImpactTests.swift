@@ -25,7 +25,7 @@ import Testing
         arguments: [
             ("{ firewall: { clients: [10.1.0.0/16] } }", "accessChange"),
             ("{ services: { web: { image: 'web:2' } } }", "serviceRestart"),
-            ("{ postgres: { synchronous: false } }", "riskyChange"),
+            ("{ postgres: { configuration: { ttl: 60 } } }", "riskyChange"),
         ])
     func policy(edit: String, key: String) throws {
         let look = try look(edit)
@@ -40,7 +40,12 @@ import Testing
 
     @Test("a declared setting that waits for consent is drift in every format")
     func drift() throws {
-        let look = try look("{ tls: { clients: require } }")
+        // No apply has recorded that a manifest allowed such clients, as in an adopted cluster.
+        var observed = try cluster().observed(for: cluster().desired)
+        for node in observed.nodes.keys {
+            observed.write([DeclaredKeys.note.file(DeclaredKeys(keys: []))], on: node)
+        }
+        let look = try look("{ tls: { clients: require } }", on: observed)
         let markdown = PlanMarkdown.render([report(look)])
         #expect(look.plan.isEmpty && look.plan.hasDrift)
         #expect(markdown.contains("differs from the manifest"))

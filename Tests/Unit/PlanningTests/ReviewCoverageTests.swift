@@ -20,6 +20,8 @@ struct ReviewCoverageTests {
         "CheckImage.isLeader": "the plan's leader",
         "GiveDatabase.isNew": "it changes only the wording",
         "GiveDatabase.settings": "the step's causes list each setting",
+        "GiveDatabase.owner": "the step's causes name the owner",
+        "PrepareDatabase.formerLogins": "the step's causes and impacts name the roles",
         "LoadFirewall.patience": "only tests set it", "Checkpoint.limit": "the step's limit",
         "Checkpoint.failsIfDiskIsFull": "it can only stop the apply, and follows from --accept",
         "MakeBackup.isWaitedFor": "the step's id",

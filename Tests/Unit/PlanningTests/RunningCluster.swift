@@ -28,8 +28,14 @@ final class RunningCluster {
 
     /// The servers as a plan of another manifest observes them.
     func observed(for other: Desired) throws -> Observed {
-        var observed = try known ?? converged()
+        let observed = try known ?? converged()
         known = observed
+        return Self.observed(observed, of: desired, for: other)
+    }
+
+    /// The servers of the manifest `desired`, as a plan of another manifest observes them.
+    static func observed(_ servers: Observed, of desired: Desired, for other: Desired) -> Observed {
+        var observed = servers
         var empty = Self.emptyServers(other.nodes)
         observed.nodes = empty.nodes.merging(observed.nodes.filter { other.node($0.key) != nil }) {
             $1
@@ -114,9 +120,8 @@ final class RunningCluster {
                 return node
             }
         }
-        observed.configuration = observed.configuration?.map {
-            $0.merged(with: desired.postgres.configuration)
-        }
+        observed.configuration = .known(
+            PatroniSettings.first.changed(by: desired.postgres.configuration))
         if Rules.synchronousStandbys(observed.configuration?.value) > 0 {
             makeSynchronous("postgres-2", in: &observed)
         }
@@ -157,7 +162,8 @@ final class RunningCluster {
             catalog.roles[name] = .init(
                 login: role.mayLogIn ?? false, connections: role.connections,
                 groups: role.groups.sorted(),
-                given: role.groups.sorted(), mark: marks?.mark(of: name, role),
+                given: role.groups.sorted(), mark: marks?.mark(of: name, role), hasGivenLogin: true,
+                hasGivenPassword: role.password != nil,
                 attributes: role.attributes.filter(\.value).keys.map(\.rawValue),
                 settings: role.settings.values, givenSettings: role.settings.values.keys.sorted())
         }

@@ -71,7 +71,8 @@ struct ArchitectureTests {
         }
         #expect(
             Set(asking.compactMap { $0.path.split(separator: "/").last?.dropLast(6) }) == [
-                "AuthorityCommand", "Blueprint", "Exposures", "Networks", "NewDraft+Manifest",
+                "AuthorityCommand", "Blueprint", "DeclaredKeys", "Exposures", "Networks",
+                "NewDraft+Manifest",
                 "Observer+Places", "Promises", "WebQuestions",
             ])
     }

@@ -79,7 +79,7 @@ struct FileTests {
         }
         try expect(
             try GiveRoles(changes: changes).script(blueprint)
-                + GiveDatabase(name: "shop", isNew: true).statements(blueprint)
+                + GiveDatabase(name: "shop", isNew: true, owner: "shop").statements(blueprint)
                 .replacing(ObservedCatalog.lackingRights, with: "RIGHTS\n"), equals: "roles.sql")
         try expect(
             DropRole(name: "shop", defaultsIn: ["shop"]).statements(blueprint),

@@ -37,7 +37,7 @@ struct ReviewTests {
         var plan = Scenario.rolling
         plan.steps[3].hazards = [.singleCopy]
         for text in formats(plan) {
-            #expect(text.contains("only one copy of the data remains"))
+            #expect(text.contains("the data, or its newest commits, will have only one copy"))
         }
         plan.blockers = [Blocker(object: "node-1", seen: "a", expected: "b", remedy: "c")]
         for text in formats(plan) { #expect(!text.contains("--accept")) }

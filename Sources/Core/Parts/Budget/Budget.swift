@@ -21,19 +21,13 @@ struct Budget {
     /// - Parameter observed: `nil` judges the manifest alone.
     init(_ topology: Topology, _ observed: Observed?) {
         (self.topology, self.observed) = (topology, observed)
-        let postgres = topology.desired.postgres
-        parameters = ParametersInForce(postgres, observed)
+        parameters = ParametersInForce(topology, observed)
         let inForce: Int?
         if observed?.configuration?.value != nil {
             // Patroni's default.
             inForce = parameters.undeclared("max_connections").flatMap { Int($0) } ?? 100
         } else if topology.members.allSatisfy({ observed?.container($0.address) == nil }) {
-            inForce = topology.members.compactMap { member in
-                observed?.nodes[member.node]?.value?.memory.map {
-                    Spilo.maxConnections(
-                        memory: min(postgres.resources(of: member.pin).memory ?? $0, $0))
-                }
-            }.min()
+            inForce = topology.initialMaxConnections(observed)
         } else {
             inForce = nil
         }

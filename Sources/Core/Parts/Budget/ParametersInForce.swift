@@ -5,9 +5,12 @@ struct ParametersInForce {
     private let overrides: [SettingOverride]
 
     /// - Parameter observed: `nil` leaves only what the manifest declares.
-    init(_ postgres: Postgres, _ observed: Observed? = nil) {
-        self.postgres = postgres
-        running = observed?.configuration?.value?["postgresql"]?["parameters"]
+    init(_ topology: Topology, _ observed: Observed?) {
+        postgres = topology.desired.postgres
+        running =
+            observed.flatMap {
+                $0.configuration?.value?.merged(with: SettingResets(topology, $0).patch)
+            }?["postgresql"]?["parameters"]
         let activity = observed?.leader.flatMap { observed?.activity?[$0]?.value }
         overrides = (activity?.overrides ?? []).filter(\.isSystem)
     }
@@ -18,10 +21,10 @@ struct ParametersInForce {
             ?? undeclared(name)
     }
 
-    /// The value that Patroni has and keeps, because the manifest neither sets nor resets it.
+    /// The value that Patroni keeps or returns to, if the manifest does not have the parameter.
     func undeclared(_ name: String) -> String? {
         postgres.configuration["postgresql"]?["parameters"]?[name] == nil
-            ? running?[name]?.plainText : nil
+            ? running?[name].flatMap { $0 == .null ? nil : $0.plainText } : nil
     }
 
     func isDeclared(_ name: String) -> Bool { postgres.parameter(name)?.plainText == self[name] }

@@ -79,7 +79,7 @@ struct ZoneLoss {
 extension Situation {
     /// Patroni's dynamic configuration once the manifest is applied.
     var intendedConfiguration: JSONValue {
-        (observed.configuration?.value ?? .null).merged(with: desired.postgres.configuration)
+        (observed.configuration?.value ?? .null).merged(with: wantedConfiguration)
     }
 }
 

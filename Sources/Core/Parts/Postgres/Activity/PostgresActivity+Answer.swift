@@ -33,6 +33,7 @@ extension PostgresActivity {
         reign = json.integer("reign")
         rewound = json.integer("rewound")
         slots = json.names("slots") ?? []
+        logicalSlots = json.names("logicalSlots")
         unconfirmed = json.integer("unconfirmed").map { Int($0) }
         waiting = Int(json.count("locks"))
 

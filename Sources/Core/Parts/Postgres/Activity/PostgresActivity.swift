@@ -74,6 +74,8 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     package var slots: [String] = []
     /// Those of them that PostgreSQL itself brings to its standbys, since 17.
     package var failoverSlots: [String] = []
+    /// The leader's logical replication slots, up to a hundred; `nil` if it has none.
+    package var logicalSlots: [String]?
     /// A leader's unlogged tables that are not empty, as `crm.public.cache`: no replica has their rows.
     package var unloggedTables: [String] = []
     /// Who is connected at this moment, Patroni aside.

@@ -34,7 +34,7 @@ retaining AS MATERIALIZED (
   WHERE restart_lsn IS NOT NULL
     AND NOT (pg_is_in_recovery() AND coalesce(to_json(slot) ->> 'synced', 'false') = 'true')),
 leader_slots AS MATERIALIZED (
-  SELECT slot_name, to_json(slot) ->> 'failover' = 'true' AS is_failover FROM replication_slots AS slot
+  SELECT slot_name, slot_type, to_json(slot) ->> 'failover' = 'true' AS is_failover FROM replication_slots AS slot
   WHERE NOT temporary AND NOT pg_is_in_recovery() ORDER BY slot_name)
 SELECT json_build_object(
   'transaction', (SELECT description FROM transactions
@@ -109,6 +109,7 @@ SELECT json_build_object(
   'slot', (SELECT description FROM retaining WHERE NOT active ORDER BY restart_lsn LIMIT 1),
   'reader', (SELECT description FROM retaining WHERE active ORDER BY restart_lsn LIMIT 1),
   'slots', (SELECT json_agg(slot_name) FROM (TABLE leader_slots LIMIT 100) AS slots),
+  'logicalSlots', (SELECT json_agg(slot_name) FROM (SELECT * FROM leader_slots WHERE slot_type = 'logical' LIMIT 100) AS slots),
   'failoverSlots', (SELECT json_agg(slot_name) FROM (SELECT * FROM leader_slots WHERE is_failover LIMIT 100) AS slots),
   'clients', (SELECT json_build_object('sessions', count(*), 'busy', count(*) FILTER (WHERE xact_start IS NOT NULL),
       'listeners', count(*) FILTER (WHERE query ILIKE 'listen %'))

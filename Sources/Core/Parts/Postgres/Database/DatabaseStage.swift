@@ -9,14 +9,21 @@ struct DatabaseStage: Stage {
         // The next image may lack a library without which rest could not log in: it is let go first.
         let isTwice =
             waits && !text.refusesUnfiltered && notes.contains { $0.revision == 3 }
-        guard waits == isUpdated || isTwice, !isThere, canPrepare else { return }
+        let task = PrepareDatabase(isBeforeImage: isTwice && !isUpdated, formerLogins: formerLogins)
+        guard waits == isUpdated || isTwice, !isThere || !task.formerLogins.isEmpty, canPrepare
+        else { return }
         let name = situation.desired.postgres.database
         var causes: [Cause] = []
         let roles = text.rolesWithPassword.joined(separator: ", ")
         let kept =
             "existing objects and data are kept"
             + (roles.isEmpty ? "" : ", but the manifest sets the passwords of \(roles)")
-        if let lack = notes.first.flatMap(text.lack) {
+        if !task.formerLogins.isEmpty {
+            causes.append(
+                .topology(
+                    "Supabase is no longer in the manifest; its schemas and roles are kept, without passwords"
+                ))
+        } else if let lack = notes.first.flatMap(text.lack) {
             causes.append(.broken(lack))
             causes.append(.topology(kept))
         } else {
@@ -29,7 +36,7 @@ struct DatabaseStage: Stage {
         }
         let id = add(
             "database:\(name)\(isTwice && isUpdated ? ":again" : "")",
-            PrepareDatabase(isBeforeImage: isTwice && !isUpdated), because: causes + renewals,
+            task, because: causes + renewals,
             after: draft.beforeDatabases + (isUpdated ? draft.lastTakenDown : []))
         draft.created.append(id)
         draft.founded?.append(id)
@@ -44,6 +51,20 @@ struct DatabaseStage: Stage {
                 "database:\(situation.desired.postgres.database)", PrepareDatabase(),
                 because: causes, after: after)
         ]
+    }
+
+    private var formerLogins: [NodeName: [String]] {
+        guard !text.hasSupabase, !situation.isFirstStart else { return [:] }
+        var logins: [NodeName: [String]] = [:]
+        for node in situation.desired.nodes.map(\.name) {
+            let noted = situation.node(node)?.settings(in: PreparedDatabase.note.path)
+            let roles = DatabaseText.loginRoleNames.filter {
+                noted?[$0] != nil && situation.desired.postgres.catalog.roles[$0] == nil
+            }
+            if !roles.isEmpty { logins[node] = roles }
+        }
+        // Every note has to be corrected, but only a member's server has a say in the database (S14).
+        return situation.desired.memberNodes.contains { logins[$0] != nil } ? logins : [:]
     }
 
     private var isThere: Bool {

@@ -3,6 +3,10 @@ struct PrepareDatabase: Action.Task {
     /// The image that it is to be done for comes later in the same plan, and needs it once more. An apply
     /// that stops between must not leave word that it was done.
     var isBeforeImage = false
+    /// Supabase has left the manifest: the roles that lose their passwords, by the servers whose notes list them.
+    var formerLogins: [NodeName: [String]] = [:]
+
+    var formerRoles: [String] { Set(formerLogins.values.joined()).sorted() }
 
     var json: JSONValue { .term("database", verb: "prepare") }
 
@@ -17,14 +21,21 @@ struct PrepareDatabase: Action.Task {
             throw MissingFact("the passwords of database roles are not available without secrets")
         }
         let place = try facts.seen(try facts.leader())
-        return [
+        let removal = formerRoles.map {
+            DatabaseText.run(
+                "ALTER ROLE \($0) PASSWORD NULL", where: "to_regrole('\($0)') IS NOT NULL")
+        }
+        let scripts =
+            [script]
+            + (removal.isEmpty ? [] : [ResolvedText(DatabaseText.settings + removal.joined())])
+        return try scripts.map {
             .command(
-                try .psql(script, summary: "prepare the database", in: place.container.id),
-                on: place.node),
-            .command(
-                try .writeFiles(notes(facts.blueprint), in: facts.project),
-                on: place.node),
-        ]
+                try .psql($0, summary: "prepare the database", in: place.container.id),
+                on: place.node)
+        }
+            + Set(formerLogins.keys).union([place.node]).sorted().map {
+                .command(try .writeFiles(notes(facts.blueprint), in: facts.project), on: $0)
+            }
     }
 
     func notes(_ blueprint: Blueprint) -> [FileSpec] {

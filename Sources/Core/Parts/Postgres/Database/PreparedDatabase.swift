@@ -15,6 +15,14 @@ struct PreparedDatabase: Codable, Equatable {
     /// The one that was asked for its libraries.
     var image: String?
     var is_lost: Bool?
+
+    /// The database's name, and a key for each of Supabase's roles that has got a password.
+    static func publicSettings(of note: JSONValue) -> [String: String]? {
+        let roles = note.texts("passwords").filter(DatabaseText.loginRoleNames.contains)
+        return note["database"]?.string.map { name in
+            roles.reduce(into: ["database": name.cut(toBytes: 64)]) { $0[$1] = "" }
+        }
+    }
 }
 
 extension DatabaseText {

@@ -1,4 +1,4 @@
-/// `postgres.roles` and `postgres.databases`. What they don't name is never compared (`docs/decisions/0025`).
+/// `postgres.roles` and `postgres.databases`. What they have never named is never compared (`docs/decisions/0025`).
 package struct Catalog: Hashable, Sendable {
     var roles: [String: Role] = [:]
     var databases: [String: Database] = [:]
@@ -8,6 +8,8 @@ package struct Catalog: Hashable, Sendable {
 
     struct Role: Hashable, Sendable {
         var password: SecretName?
+        /// `password: keep`: the role keeps a password that an earlier apply has set, and its login.
+        var keepsPassword = false
         /// `nil`: as it is; a new one may not.
         var mayLogIn: Bool?
         var connections: Int?
@@ -19,6 +21,13 @@ package struct Catalog: Hashable, Sendable {
         /// The attributes that the manifest sets. Others stay as they are.
         var attributes: [Attribute: Bool] = [:]
         var settings = SessionSettings()
+
+        /// The keys that grant something, and that PostgreSQL would keep without them.
+        var lastingKeys: Set<String> {
+            Set(
+                attributes.filter(\.value).keys.map(\.rawValue)
+                    + (mayLogIn == true ? ["login"] : []))
+        }
 
         var hasRules: Bool { from != nil || needsTLS }
     }
@@ -117,23 +126,27 @@ package struct Catalog: Hashable, Sendable {
 
 extension Catalog {
     static let drop = "drop"
+    static let keep = "keep"
 
     static let keys = [
         Key(
             "databases",
             .map(keys: .databaseName, values: .choice([.words([drop]), database]), atLeast: 0),
-            "Databases by name. Unlisted databases are left unchanged. The value drop deletes a"
-                + " database."),
+            "Databases by name. A database that leaves this list keeps its data. The value drop"
+                + " deletes a database."),
         Key(
             "roles", .map(keys: .roleName, values: .choice([.words([drop]), role]), atLeast: 0),
-            "Database roles by name. Unlisted roles are left unchanged. The value drop removes a role."
+            "Database roles by name. A role that leaves this list loses the access that it got here."
+                + " The value drop removes a role."
         ),
     ]
 
     private static let database = Shape.object(
         ObjectShape(
             keys: [
-                Key("owner", .text(.roleName), "The role that owns the database."),
+                Key(
+                    "owner", .text(.roleName),
+                    "The role that owns the database. Removing the key returns it to postgres."),
                 Key(
                     "locale", .text(.locale),
                     "The database's LC_COLLATE and LC_CTYPE, such as C.UTF-8. It cannot be changed"
@@ -148,22 +161,28 @@ extension Catalog {
         ObjectShape(keys: roleKeys + attributeKeys, hints: CatalogHints.role))
 
     private static let attributeKeys = Attribute.allCases.map {
-        Key($0.rawValue, .boolean, "Whether the role can \($0.summary). Default: unchanged.")
+        Key(
+            $0.rawValue, .boolean,
+            "Whether the role can \($0.summary). Removing the key revokes it.")
     }
 
     private static let roleKeys = [
         Key(
             "password",
-            .object(
-                ObjectShape(
-                    keys: [
-                        Key(
-                            "secret", .text(.secretName), isRequired: true,
-                            "The name of the secret.")
-                    ],
-                    insteadOfText: "refer to a secret that holds the password: { secret: NAME }"
-                )),
-            "The secret that holds the role's password. Default: the current password is kept."),
+            .choice([
+                .words([keep]),
+                .object(
+                    ObjectShape(
+                        keys: [
+                            Key(
+                                "secret", .text(.secretName), isRequired: true,
+                                "The name of the secret.")
+                        ],
+                        insteadOfText: "refer to a secret that holds the password: { secret: NAME }"
+                    )),
+            ]),
+            "The secret that holds the role's password, or keep for the current password. Removing the key"
+                + " removes a password that Matriarch has set."),
         Key(
             "login", .boolean,
             "Whether the role can log in. Default: true if a password is declared."),
@@ -212,6 +231,7 @@ extension Catalog {
 extension Catalog.Role {
     fileprivate init(_ view: View) {
         password = view["password"]["secret"].text.map { SecretName($0) }
+        keepsPassword = view["password"].text == Catalog.keep
         mayLogIn = view["login"].bool ?? (password == nil ? nil : true)
         connections = view["connectionLimit"].int
         groups = Set(view["memberOf"].texts)

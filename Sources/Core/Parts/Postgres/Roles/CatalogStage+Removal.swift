@@ -1,4 +1,15 @@
 extension CatalogStage {
+    /// Ends the logins of former roles that have `from` or `tls` rules, before any member loses those rules. The other
+    /// former roles keep their logins until the services that use them have been changed or removed.
+    func endRestrictedLogins() {
+        guard let seen = seen?.value, !formerRoles(seen).isEmpty else { return }
+        let restricted = restrictedRoles
+        let changes = changesOfFormerRoles(seen).filter {
+            $0.endsSessions && restricted.contains($0.name)
+        }
+        draft.prepared += add("end-logins", changes, after: draft.prepared + draft.etcd)
+    }
+
     /// What left the manifest, and what it drops.
     func takeAway() {
         refuseToOpen()
@@ -20,7 +31,12 @@ extension CatalogStage {
                     + " manifest, or correct the name"
             )
         }
+        reportUndeclaredAccess(seen)
         var last = draft.steps.map(\.id)
+        let planned = Set(draft.roleChanges.map(\.name))
+        last += add(
+            "revoke-roles", changesOfFormerRoles(seen).filter { !planned.contains($0.name) },
+            after: last)
         for name in declared.droppedDatabases.sorted() where remains(name) {
             last += add(
                 "drop-database:\(name)", DropDatabase(name: name),
@@ -37,22 +53,43 @@ extension CatalogStage {
                 after: last,
                 disruption: .dataLoss)
         }
-        let roles = Set(seen.roles.filter { $0.value.given != nil }.keys)
-            .subtracting(declared.roles.keys).subtracting(declared.droppedRoles).sorted()
-        let databases = Set(seen.databases.filter { $0.value.given != nil }.keys)
-            .subtracting(declared.databases.keys).subtracting(declared.droppedDatabases).sorted()
-        var causes: [Cause] = []
-        for (names, what) in [
-            (roles, "its password and privileges"), (databases, "its data"),
+        let (roles, databases) = (formerRoles(seen), formerDatabases(seen))
+        let ended = Set(draft.roleChanges.filter(\.endsSessions).map(\.name))
+        let withLogin = Set(roles.filter { seen.roles[$0]?.login == true }).subtracting(ended)
+        let own = roles.filter { !isTakenOver($0) }
+        let kept = [
+            (own.filter { !withLogin.contains($0) }, "the objects that it owns, and cannot log in"),
+            (own.filter(withLogin.contains), "the objects that it owns, and can still log in"),
+            (databases, "its data and extensions"),
         ]
-        where !names.isEmpty {
+        var causes = kept.filter { !$0.0.isEmpty }.map { names, what in
+            Cause.topology(
+                "the manifest no longer lists \(names.abridged); each is kept with \(what). To"
+                    + " remove one, set its value to drop, as in \(names[0]): drop")
+        }
+        if own.count < roles.count {
             causes.append(
                 .topology(
-                    "the manifest no longer lists \(names.abridged); each is kept with \(what). To"
-                        + " remove one, set its value to drop, as in \(names[0]): drop"))
+                    "\(roles.filter(isTakenOver).abridged): now managed as part of the cluster"))
         }
         guard !causes.isEmpty else { return }
         _ = add("let-go", LetGo(roles: roles, databases: databases), causes, after: last)
+    }
+
+    /// Reports the logins that have the privileges of `reads` or `writes` without an entry in the manifest.
+    private func reportUndeclaredAccess(_ seen: ObservedCatalog) {
+        let names = seen.roles.filter { name, role in
+            role.login && role.given == nil && declared.roles[name] == nil
+                && !declared.droppedRoles.contains(name)
+                && role.groups?.contains { Catalog.database(of: $0) != nil } == true
+        }.keys.sorted()
+        guard !names.isEmpty else { return }
+        draft.notes.append(
+            .undeclared(
+                object: "\(names.count == 1 ? "role" : "roles") \(names.abridged)",
+                what:
+                    "the manifest does not list a role that can log in and has reads or writes privileges."
+                    + " To end that access, declare the role with login: false"))
     }
 
     /// - Returns: the databases that have nothing of it but what its next tables would grant; `nil`: it can't go.
@@ -61,7 +98,7 @@ extension CatalogStage {
     ) -> [String]? {
         let ties = (role.ties ?? [:]).filter { !declared.droppedDatabases.contains($0.key) }
         let owned = seen.databases.filter {
-            $0.value.owner == name && declared.databases[$0.key]?.owner == nil
+            $0.value.owner == name && wantedOwner(of: $0.key, $0.value) == nil
                 && !declared.droppedDatabases.contains($0.key)
         }
         let found =
@@ -81,15 +118,18 @@ extension CatalogStage {
         return nil
     }
 
+    /// The roles for which some member has `from` or `tls` rules.
+    private var restrictedRoles: Set<String> {
+        let lines = situation.live.keys.compactMap(situation.container).map { member in
+            (member.memberSettings?["postgresql"]?["pg_hba"]?.array ?? []).compactMap(\.string)
+        }
+        return Set(Set(lines).flatMap { RoleRules.roles(in: $0, of: situation.desired).keys })
+    }
+
     /// Whoever deletes or drops a role wants it to have less access, not more. Its rules end before any drop.
     private func refuseToOpen() {
-        let lines = situation.live.keys.compactMap(situation.container).map { member in
-            let text = member.environment[Spilo.variables.configuration]?.reveal() ?? ""
-            let settings = text.holds(RoleRules.end) ? JSONValue(spiloConfiguration: text) : nil
-            return (settings?["postgresql"]?["pg_hba"]?.array ?? []).compactMap(\.string)
-        }
-        let left = Set(Set(lines).flatMap { RoleRules.roles(in: $0, of: situation.desired).keys })
-            .subtracting(declared.roles.keys)
+        let left = restrictedRoles.subtracting(declared.roles.keys)
+            .subtracting(draft.roleChanges.map(\.name))
         // Of one that nobody could ask about, the worst is assumed.
         for name in left.sorted() where seen?.value.map({ $0.roles[name]?.login == true }) ?? true {
             draft.block(

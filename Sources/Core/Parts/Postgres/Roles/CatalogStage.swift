@@ -36,7 +36,9 @@ struct CatalogStage: Stage {
     private func change(
         _ name: String, _ role: Catalog.Role, _ seen: ObservedCatalog, _ marks: PasswordMarks?
     ) -> RoleChange? {
-        RoleChange(name, role, seen: seen.roles[name], mark: marks?.mark(of: name, role))
+        RoleChange(
+            name, wanted(role, named: name, seen.roles[name]), seen: seen.roles[name],
+            mark: marks?.mark(of: name, role))
     }
 
     /// - Returns: what services come after.
@@ -45,19 +47,21 @@ struct CatalogStage: Stage {
         else { return [] }
         refuseUnknownRoles(seen)
         let last = giveRoles(seen, after: after)
-        let changes = draft.steps.compactMap { $0.action.task as? GiveRoles }.flatMap(\.changes)
-        let joined = Set(changes.flatMap(\.joins))
+        let joined = Set(draft.roleChanges.flatMap(\.joins))
         let groups = declared.groups
         var given: [StepID] = []
-        for name in declared.sharedDatabases.union(declared.databases.keys).sorted() {
+        let names = declared.sharedDatabases.union(declared.databases.keys)
+        for name in names.union(formerDatabases(seen)).sorted() {
             let own = Catalog.Right.allCases.map { $0.group(of: name) }.filter(groups.contains)
             let settings = settingChanges(ofDatabase: name, seen.databases[name])
             let causes =
                 causes(ofDatabase: name, sharedBy: own, seen, joined)
                 + settings.causes(of: nil, isNew: seen.databases[name] == nil)
             guard !causes.isEmpty else { continue }
+            let found = seen.databases[name]
             let task = GiveDatabase(
-                name: name, isNew: seen.databases[name] == nil, settings: settings)
+                name: name, isNew: found == nil, settings: settings,
+                owner: wantedOwner(of: name, found).flatMap { $0 == found?.owner ? nil : $0 })
             // Each step waits for the one before it, and so for all earlier ones.
             given += add(
                 "give-database:\(name)", task, causes, after: after + last + given.suffix(1))
@@ -68,7 +72,9 @@ struct CatalogStage: Stage {
     private func settingChanges(ofDatabase name: String, _ seen: ObservedCatalog.Database?)
         -> [SettingChange]
     {
-        guard let settings = declared.databases[name]?.settings else { return [] }
+        guard let settings = declared.databases[name]?.settings else {
+            return SessionSettings().changes(from: seen?.settings, given: seen?.givenSettings)
+        }
         var others = settings.undeclared(in: seen?.settings, given: seen?.givenSettings)
         // Matriarch sets the first for Supabase, and the second during a migration.
         if situation.desired.hasSupabase { others.remove("search_path") }
@@ -104,9 +110,8 @@ struct CatalogStage: Stage {
         let changes = declared.roles.compactMap { change($0.key, $0.value, seen, marks) }
             .sorted { $0.name < $1.name }
         for (name, role) in declared.roles.sorted(by: { $0.key < $1.key }) {
-            if let seen = seen.roles[name] { tell(of: name, role, seen) }
+            if let seen = seen.roles[name] { tell(of: name, wanted(role, named: name, seen), seen) }
         }
-        guard !changes.isEmpty else { return [] }
         let renewed = changes.filter { $0.getsPassword && !$0.isNew }.map(\.name)
         if !renewed.isEmpty {
             draft.advise(
@@ -114,14 +119,21 @@ struct CatalogStage: Stage {
                 "\(renewed.abridged): after this plan sets the role's password, logins with any other"
                     + " password will fail. Existing sessions stay connected")
         }
+        return add("give-roles", changes, after: after)
+    }
+
+    /// Adds one step for all of these roles.
+    func add(_ name: String, _ changes: [RoleChange], after: [StepID]) -> [StepID] {
+        guard !changes.isEmpty else { return [] }
+        let marks = marks
         // A plan lists a hundred. This tells a review of all, and of no password (S8, S10).
         let all = changes.map { change in
             "\(change.causes) \(declared.roles[change.name].flatMap { marks?.mark(of: change.name, $0) } ?? "")"
         }
         let more = changes.count - 100
         return add(
-            "give-roles", GiveRoles(changes: changes),
-            changes.prefix(100).flatMap(\.causes)
+            name, GiveRoles(changes: changes),
+            changes.prefix(100).flatMap(\.causes) + (changes[0].isLeaving ? [.leftManifest] : [])
                 + (more > 0 ? [.topology("and \(plural(more, "more role"))")] : []),
             after: after, told: all.joined(separator: "\n"))
     }
@@ -138,10 +150,7 @@ struct CatalogStage: Stage {
         }
         let attributes = Set(seen.attributes ?? []).subtracting(
             role.attributes.keys.map(\.rawValue)
-        ).sorted().filter {
-            !draft.reportIfRemoved(
-                DeclaredKeys.key(of: $0, role: name), value: "the attribute", reset: "false")
-        }
+        )
         if !attributes.isEmpty {
             draft.notes.append(
                 .undeclared(
@@ -166,8 +175,9 @@ struct CatalogStage: Stage {
         ofDatabase name: String, sharedBy groups: [String], _ seen: ObservedCatalog,
         _ joined: Set<String>
     ) -> [Cause] {
-        let wanted = declared.databases[name] ?? Catalog.Database()
+        var wanted = declared.databases[name] ?? Catalog.Database()
         let found = seen.databases[name]
+        wanted.owner = wantedOwner(of: name, found)
         var causes: [Cause] = found == nil ? [.missing("\(name) does not exist")] : []
         if let owner = wanted.owner, owner != found?.owner {
             causes.append(.field("owner", from: found?.owner ?? "(none)", to: owner))
@@ -196,10 +206,11 @@ struct CatalogStage: Stage {
             refuseMissing(wanted.extensions.subtracting(present), of: name, seen)
         }
         let left = Set(found?.given ?? []).subtracting(wanted.extensions)
-        if !left.isEmpty {
+        if !left.isEmpty, declared.databases[name] != nil {
             causes.append(
                 .topology(
-                    "extensions that are no longer in the manifest stay installed: \(left.listed)"))
+                    "extensions that are no longer in the manifest stay installed: \(left.listed). To"
+                        + " remove one, run DROP EXTENSION in the database"))
         }
         if found?.lacksExtensionUsage == true, situation.desired.hasSupabase,
             name == situation.desired.postgres.database
@@ -291,6 +302,13 @@ struct CatalogStage: Stage {
                 done: .commandSucceeded, limit: .seconds(600), disruption: disruption,
                 contents: contents.map { ["SQL": $0] } ?? [:])
         ]
+    }
+}
+
+extension Draft {
+    /// What the steps so far change in roles.
+    var roleChanges: [RoleChange] {
+        steps.compactMap { $0.action.task as? GiveRoles }.flatMap(\.changes)
     }
 }
 

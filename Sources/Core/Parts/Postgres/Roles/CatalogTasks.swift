@@ -37,7 +37,7 @@ extension CatalogTask {
     }
 
     fileprivate func forget(_ kind: String, _ name: String) -> String {
-        "DELETE FROM matriarch.declared WHERE kind IN ('\(kind)', '\(kind)-settings')"
+        "DELETE FROM matriarch.declared WHERE kind IN ('\(kind)', '\(kind)-settings', '\(kind)-keys', '\(kind)-login')"
             + " AND name = \(SQL.literal(name));\n"
     }
 }
@@ -69,7 +69,7 @@ struct GiveRoles: CatalogTask {
 
     func statements(_ blueprint: Blueprint) throws(MissingFact) -> String {
         let desired = blueprint.topology.desired
-        let (roles, marks) = (desired.postgres.catalog.roles, PasswordMarks(blueprint))
+        let marks = PasswordMarks(blueprint)
         let groups = Set(changes.flatMap(\.joins))
             .filter { Catalog.database(of: $0) != nil }
         var sql = SupabaseDeveloper.statements(for: changes, in: desired) + "BEGIN;\n"
@@ -79,7 +79,7 @@ struct GiveRoles: CatalogTask {
                 where: "NOT EXISTS (SELECT FROM pg_roles WHERE rolname = \(SQL.literal(name)))")
         }
         for change in changes {
-            guard let role = roles[change.name] else { continue }
+            let role = change.role
             let (name, text) = (SQL.identifier(change.name), SQL.literal(change.name))
             let login = role.mayLogIn.map { $0 ? " LOGIN" : " NOLOGIN" } ?? ""
             let attributes = role.attributes.map { " \($1 ? "" : "NO")\($0.rawValue.uppercased())" }
@@ -100,6 +100,15 @@ struct GiveRoles: CatalogTask {
             sql += change.joins.map { "GRANT \(SQL.identifier($0)) TO \(name);\n" }.joined()
             sql += SQL.record("role", change.name, role.groups)
             sql += role.settings.statements(for: change.settings, of: "role", change.name)
+            sql += SQL.record("role-keys", change.name, role.lastingKeys)
+            if change.givesLogin { sql += SQL.record("role-login", change.name, []) }
+            if change.losesPassword {
+                sql += """
+                    ALTER ROLE \(name) PASSWORD NULL;
+                    UPDATE matriarch.declared SET mark = NULL, verifier = NULL WHERE (kind, name) = ('role', \(text));
+
+                    """
+            }
             guard change.getsPassword else { continue }
             guard let password = role.password.flatMap({ blueprint.secrets?[$0] }),
                 let mark = marks?.mark(of: change.name, role)
@@ -115,6 +124,9 @@ struct GiveRoles: CatalogTask {
                 """
         }
         return sql + "COMMIT;\n"
+            + changes.filter(\.endsSessions).map {
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = \(SQL.literal($0.name));\n"
+            }.joined()
     }
 }
 
@@ -123,6 +135,8 @@ struct GiveDatabase: CatalogTask {
     var name: String
     var isNew: Bool
     var settings: [SettingChange] = []
+    /// The owner that replaces the present one.
+    var owner: String?
 
     var json: JSONValue { .term("database", verb: "give", ["name": .string(name)]) }
 
@@ -135,12 +149,15 @@ struct GiveDatabase: CatalogTask {
         let declared = desired.postgres.catalog.databases[name]
         var sql = SQL.create(database: name, in: desired)
         if let declared { sql += SQL.record("database", name, declared.extensions) }
-        if let owner = declared?.owner {
+        if let owner {
             sql += "ALTER DATABASE \(SQL.identifier(name)) OWNER TO \(SQL.identifier(owner));\n"
         }
-        if let declared, !settings.isEmpty {
-            sql +=
-                "BEGIN;\n\(declared.settings.statements(for: settings, of: "database", name))COMMIT;\n"
+        if let declared {
+            sql += SQL.record("database-keys", name, declared.owner == nil ? [] : ["owner"])
+        }
+        if !settings.isEmpty {
+            let wanted = declared?.settings ?? SessionSettings()
+            sql += "BEGIN;\n\(wanted.statements(for: settings, of: "database", name))COMMIT;\n"
         }
         sql += SQL.connect(to: name)
         // An extension that names its own schema gets that.
@@ -217,7 +234,7 @@ struct DropRole: CatalogTask {
     }
 }
 
-/// What left the manifest is named by one plan, and by no later one.
+/// Stops managing what has left the manifest, once its access has ended. Later plans do not mention it.
 struct LetGo: CatalogTask {
     var roles: [String]
     var databases: [String]

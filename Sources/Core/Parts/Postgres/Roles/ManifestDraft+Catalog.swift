@@ -105,6 +105,7 @@ extension ManifestDraft {
     ) -> ManifestTree.Field {
         let role = seen.roles[name] ?? ObservedCatalog.Role()
         var fields: [ManifestTree.Field] = []
+        if role.mark != nil { fields.append(.init("password", Catalog.keep)) }
         if role.login { fields.append(.init(key: "login", value: .literal("true"))) }
         if let limit = role.connections { fields.append(.init("connectionLimit", limit)) }
         for key in Catalog.Attribute.allCases.map(\.rawValue)

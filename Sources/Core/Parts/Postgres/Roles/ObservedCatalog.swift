@@ -22,6 +22,12 @@ package struct ObservedCatalog: Equatable, Sendable, Codable {
         var given: [String]?
         /// Of its password, if that is still the one that an apply gave it. See `PasswordMarks`.
         var mark: String?
+        /// Whether an apply created the role, or allowed it to log in.
+        var hasGivenLogin: Bool?
+        /// Whether an apply has set a password, even if the role has another one by now.
+        var hasGivenPassword: Bool?
+        /// The `lastingKeys` that the role had when an apply last changed it.
+        var givenKeys: [String]?
         /// The names of `Catalog.Attribute`, and `superuser`; `nil` in observations of earlier versions.
         var attributes: [String]?
         /// What `ALTER ROLE` has set for all databases. See `SessionSettings.hidden`.
@@ -46,6 +52,7 @@ package struct ObservedCatalog: Equatable, Sendable, Codable {
         /// Its LC_COLLATE; `nil` in observations of earlier versions.
         var locale: String?
         /// As for a role.
+        var givenKeys: [String]?
         var settings: [String: String]?
         var givenSettings: [String]?
     }

@@ -2,7 +2,15 @@
 struct RoleChange: Hashable, Sendable {
     var name: String
     var isNew: Bool
+    /// What the role is to be.
+    var role: Catalog.Role
     var getsPassword = false
+    /// The manifest no longer has the password that an earlier apply has set.
+    var losesPassword = false
+    /// The step creates the role or allows it to log in, so its login ends when it leaves the manifest.
+    var givesLogin: Bool
+    /// The role has left the manifest.
+    var isLeaving = false
     /// Groups that the manifest gave it, and has no more.
     var leaves: [String] = []
     var joins: [String] = []
@@ -13,13 +21,18 @@ struct RoleChange: Hashable, Sendable {
     /// `nil`: nothing does.
     /// - Parameter mark: of its secret; `nil`: it has none, or that is not known.
     init?(_ name: String, _ role: Catalog.Role, seen: ObservedCatalog.Role?, mark: String?) {
-        (self.name, isNew) = (name, seen == nil)
+        (self.name, self.role, isNew) = (name, role, seen == nil)
+        givesLogin = seen.map { !$0.login && role.mayLogIn == true } ?? true
         if isNew { causes.append(.missing("\(name) does not exist")) }
         let seen = seen ?? ObservedCatalog.Role()
         if let secret = role.password, isNew || mark != nil && mark != seen.mark {
             getsPassword = true
             causes.append(
                 .topology("the password of the role \(name) is set from the secret \(secret)"))
+        }
+        if role.password == nil, !role.keepsPassword, seen.mark != nil {
+            losesPassword = true
+            causes.append(.field("\(name).password", from: "(set)", to: "(not set)"))
         }
         func differs(_ field: String, _ old: String, _ new: String) {
             if old != new { causes.append(.field("\(name).\(field)", from: old, to: new)) }
@@ -50,6 +63,9 @@ struct RoleChange: Hashable, Sendable {
         causes += settings.causes(of: name, isNew: isNew)
         if causes.isEmpty { return nil }
     }
+
+    /// Whether the step terminates the role's sessions on the leader.
+    var endsSessions: Bool { isLeaving && role.mayLogIn == false }
 
     /// Those that no apply gave it. They stay.
     static func foreignGroups(_ role: Catalog.Role, _ seen: ObservedCatalog.Role) -> Set<String> {

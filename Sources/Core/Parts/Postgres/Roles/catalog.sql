@@ -10,6 +10,7 @@ SELECT EXISTS (SELECT FROM pg_class JOIN pg_namespace ON pg_namespace.oid = reln
 \endif
 \set locales `locale -a 2> /dev/null || :`
 WITH declared(kind, name, items, mark, verifier) AS (:declared),
+keys AS (SELECT kind, name, items FROM declared WHERE kind LIKE '%-keys'),
 groups AS (
   SELECT member, json_agg(DISTINCT pg_get_userbyid(roleid)) AS names FROM pg_auth_members AS one
   -- Since PostgreSQL 16, whoever makes a role is its member, without its rights.
@@ -43,16 +44,20 @@ SELECT json_strip_nulls(json_build_object(
         CASE WHEN rolbypassrls THEN 'bypassrls' END], NULL),
       'groups', groups.names, 'ties', ties.by_database, 'given', declared.items,
       'settings', settings.by_name, 'givenSettings', settings.items,
+      'hasGivenLogin', nullif(rolname IN (SELECT name FROM declared WHERE kind = 'role-login'), false),
+      'hasGivenPassword', nullif(mark IS NOT NULL, false), 'givenKeys', keys.items,
       'mark', CASE verifier WHEN encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex') THEN mark END))
     FROM pg_authid LEFT JOIN groups ON member = oid LEFT JOIN ties ON role = oid
       LEFT JOIN settings ON setrole = oid
-      LEFT JOIN declared ON kind = 'role' AND name = rolname),
+      LEFT JOIN keys ON (keys.kind, keys.name) = ('role-keys', rolname)
+      LEFT JOIN declared ON (declared.kind, declared.name) = ('role', rolname)),
   'databases', (
     SELECT json_object_agg(datname, json_build_object(
       'owner', pg_get_userbyid(datdba), 'locale', datcollate, 'given', declared.items,
-      'settings', settings.by_name, 'givenSettings', settings.items))
+      'settings', settings.by_name, 'givenSettings', settings.items, 'givenKeys', keys.items))
     FROM pg_database LEFT JOIN settings ON setdatabase = oid
-      LEFT JOIN declared ON kind = 'database' AND name = datname WHERE NOT datistemplate),
+      LEFT JOIN keys ON (keys.kind, keys.name) = ('database-keys', datname)
+      LEFT JOIN declared ON (declared.kind, declared.name) = ('database', datname) WHERE NOT datistemplate),
   'cronDatabase', current_setting('cron.database_name', true),
   'locales', string_to_array(nullif(:'locales', ''), chr(10)),
   'available', (SELECT json_agg(name) FROM pg_available_extensions)));

@@ -11,6 +11,20 @@ struct MemberStage: Stage {
         draft.reportChangedPasswords()
         draft.tellOfUndeclaredSettings()
         draft.tellOfUndeclaredSlots()
+        reportOtherNames()
+    }
+
+    private func reportOtherNames() {
+        let prefix = situation.desired.postgres.memberPrefix
+        let names = situation.topology.members.filter { $0.pin == nil }.map(\.name.rawValue)
+            .filter { !$0.hasPrefix("\(prefix)-") }
+        guard !names.isEmpty else { return }
+        draft.notes.append(
+            .undeclared(
+                object: names.abridged,
+                what:
+                    "a member's name belongs to its data, so only new members get the prefix \(prefix)"
+            ))
     }
 
     func plan() {
@@ -19,6 +33,7 @@ struct MemberStage: Stage {
         if let way = NewEtcdStage(draft) { return way.startInOrder() }
         let configuration = ConfigurationStage(draft)
         configuration.refuseMixtures()
+        SlotLimits(draft).refuse()
         if configuration.patchesFirst { configuration.patch() }
         // Without a leader there is nothing to clone from: those that are there come first.
         if situation.isLeaderless {
@@ -243,7 +258,7 @@ struct MemberStage: Stage {
                 because: [.missing("its container is gone, but its data still exists")],
                 in: .creation, after: after)
         }
-        if situation.desired.postgres.configuration != .object([:]) {
+        if situation.wantedConfiguration != .object([:]) {
             draft.advise(
                 code: .planAgain,
                 "Patroni's configuration can only be read once the members are running. If a"

@@ -128,7 +128,7 @@ extension RolloutStage {
                 + "Read the member's log on \(member.node)"
                 + " (\(situation.desired.compose("logs", member.name)); the PostgreSQL log is"
                 + " in \(Spilo.paths.serverLogs) in the container). To roll back, put"
-                + " the old value into the manifest (null for a setting that had none), and apply."
+                + " the manifest back as it was, and apply."
                 + otherwise)
         return true
     }

@@ -146,20 +146,18 @@ package struct ConfigurationChange: Equatable, Sendable {
 }
 
 extension Situation {
-    /// What a member has yet to restart for, without what it runs with as the manifest wants it. Patroni
-    /// takes a turn to see that a setting was taken back, and of one that was deleted Postgres says so
-    /// until its next start.
+    /// The parameters for which a member has yet to restart, except those that already run with the wanted value.
+    ///
+    /// After a change is reverted, Patroni needs one loop to notice. If the revert deleted the setting, PostgreSQL
+    /// reports a pending restart until its next start, with two equal values.
     func pendingParameters(of member: MemberName) -> [String: PendingParameter] {
         guard let answer = health[member].answer, answer.pendingRestart else {
             return [:]
         }
-        let live = observed.configuration?.value?["postgresql"]?["parameters"]
-        let declared = desired.postgres.configuration["postgresql"]?["parameters"]
+        let wanted = wantedConfiguration["postgresql"]?["parameters"]
         return answer.pendingParameters.filter { name, change in
-            guard change.old != change.new else { return false }
-            guard let wanted = declared?[name] else { return true }
-            return wanted == .null
-                ? live?[name] != nil : ConfigurationDifference.scalar(wanted) != change.old
+            change.old != change.new
+                && wanted?[name].flatMap(ConfigurationDifference.scalar) != change.old
         }
     }
 }

@@ -19,7 +19,7 @@ struct ConfigurationStage {
         self.draft = draft
         let situation = draft.situation
         isNew = situation.live.isEmpty
-        let wanted = situation.desired.postgres.configuration
+        let wanted = situation.wantedConfiguration
         let live: JSONValue? = isNew ? .object([:]) : situation.observed.configuration?.value
         patchValue = live.flatMap {
             ConfigurationDifference.patch(from: $0, to: wanted, key: situation.observed.key)
@@ -100,14 +100,16 @@ struct ConfigurationStage {
             ? situation.live.keys.filter { situation.health[$0].answer != nil }.min()
             : nil
         draft.refuseHiddenSlots(patchValue)
+        let resets = SettingResets(situation.topology, situation.observed).causes(among: changes)
         let copying = CopyingSlots(patchValue, draft)
         let settled: Guard = broughtBack == nil ? .clusterSettled : .settledOrDown
         let id = draft.add(
             "configure", .patroni(.configure(patchValue)),
-            because: changes.map(\.cause) + copying.causes, in: isNew ? .creation : .members,
+            because: changes.map(\.cause) + resets + copying.causes,
+            in: isNew ? .creation : .members,
             after: draft.beforeNextMember, guards: [settled] + copying.guards,
             done: broughtBack.map { .memberHealthy($0, maxLag: situation.maxLag) }
-                ?? .configurationHolds(situation.desired.postgres.configuration),
+                ?? .configurationHolds(situation.wantedConfiguration),
             limit: broughtBack == nil ? .seconds(120) : nil, disruption: copying.disruption)
         draft.configured = [id]
         // Spilo begins with a log that is archived.
@@ -176,7 +178,7 @@ struct ConfigurationStage {
         }
         let names = pending(name).map(\.key)
         if names.isEmpty { return answer.pendingParameters.isEmpty }
-        let declared = situation.desired.postgres.configuration["postgresql"]?["parameters"]
+        let declared = situation.wantedConfiguration["postgresql"]?["parameters"]
         if names.contains(where: { declared?[$0] != nil }) { return true }
         draft.notes.append(
             .undeclared(

@@ -39,13 +39,18 @@ extension ManifestDraft {
         _ fields: [String: JSONValue], _ path: String, left: String
     ) -> [String: JSONValue] {
         var result = fields
+        let declared = Set(observed.nodes.values.flatMap { $0.value?.declaredKeys ?? [] })
         for (key, inner) in fields.sorted(by: { $0.key < $1.key }) {
-            let isPassword = SecretLooks.kind(ofName: key.utf8) == .password
+            // A manifest has had this key in plain text, and a plan without the key would reset it.
+            let wasDeclared = declared.contains("\(path).\(key)")
+            let isSuspect =
+                SecretLooks.kind(ofName: key.utf8) == .password || mayHaveSecret(key, inner)
             if inner.object == nil,
-                isPassword || inner.containsText(where: isSecret) || mayHaveSecret(key, inner)
+                isSuspect && !wasDeclared || inner.containsText(where: isSecret)
             {
                 note(
-                    "\(path).\(key) was omitted, because it may contain a secret. \(left)",
+                    "\(path).\(key) was omitted, because it may contain a secret. "
+                        + (wasDeclared ? "The next apply resets it unless you add it" : left),
                     at: path.split(separator: ".").map(String.init))
                 result[key] = nil
             } else if let inner = inner.object {

@@ -26,7 +26,7 @@ extension ManifestShape {
                     ObjectShape(keys: [
                         Key("postgres", .port, default: Postgres.standard.firstPorts.postgres),
                         Key("patroni", .port, default: Postgres.standard.firstPorts.patroni),
-                    ])), "The first port numbers to assign to members that are not pinned."),
+                    ])), "The first port numbers for the members without ports of their own."),
             Key(
                 "exposePatroni", .boolean, default: Postgres.standard.exposesPatroni,
                 "Allow anyone who can reach the servers to read from Patroni's REST API."),
@@ -64,7 +64,7 @@ extension ManifestShape {
                     + " the data."),
             Key(
                 "configuration", .jsonObject,
-                "Patroni's dynamic configuration. null deletes a key. Unlisted keys are left unchanged."
+                "Patroni's dynamic configuration. null deletes a key, and a removed key returns to its default."
             ),
             Key(
                 "slots", PermanentSlots.shape,

@@ -30,10 +30,14 @@ enum PatroniSettings {
         "retry_timeout": 3, "ttl": 20, "wal_keep_segments": 1, "wal_keep_size": 16,
     ]
 
-    /// What a new cluster has by Spilo besides (`bootstrap.dcs` in its configure_spilo.py).
+    /// The dynamic configuration of a new cluster (`bootstrap.dcs` in Spilo's configure_spilo.py), with the lowest
+    /// `max_connections` that Spilo chooses.
     static let first = read(
         """
-        {"maximum_lag_on_failover": 33554432, "postgresql": {"use_pg_rewind": true, "parameters": {
+        {"ttl": 30, "loop_wait": 10, "retry_timeout": 10, "maximum_lag_on_failover": 33554432,
+         "postgresql": {"use_pg_rewind": true, "use_slots": true, "parameters": {
+           "wal_level": "hot_standby", "wal_log_hints": "on", "max_connections": 100,
+           "max_wal_senders": 10, "max_replication_slots": 10, "wal_keep_size": "128MB",
            "archive_mode": "on", "archive_timeout": "1800s", "wal_compression": "on",
            "hot_standby": "on", "tcp_keepalives_idle": 900, "tcp_keepalives_interval": 100,
            "log_line_prefix": "%t [%p]: [%l-1] %c %x %d %u %a %h ", "log_checkpoints": "on",

@@ -64,17 +64,15 @@ extension Draft {
                 + " postgres.configuration.\(key) to null.")
     }
 
-    /// Patroni keeps them until somebody takes them out.
+    /// Reports the permanent slots that somebody gave to Patroni directly.
     func tellOfUndeclaredSlots() {
         let live = situation.observed.configuration?.value
         let key = PermanentSlots.key(in: live)
-        let declared = situation.desired.postgres.configuration[key]
-        guard declared != .null else { return }
-        let others = PermanentSlots.all(in: situation.observed.configuration?.value)
-            .filter { !MaintenanceSlots.has($0.value) && declared?[$0.key] == nil }
-        for name in others.keys.sorted().map({ $0.cut(toBytes: 64) })
-        where !reportIfRemoved(DeclaredKeys.key(of: [key, name]), value: "the slot", reset: "null")
-        {
+        let wanted = situation.wantedConfiguration[key]
+        guard wanted != .null else { return }
+        let others = PermanentSlots.all(in: live)
+            .filter { !MaintenanceSlots.has($0.value) && wanted?[$0.key] == nil }
+        for name in others.keys.sorted().map({ $0.cut(toBytes: 64) }) {
             notes.append(
                 .undeclared(
                     object: "the replication slot \(name)",

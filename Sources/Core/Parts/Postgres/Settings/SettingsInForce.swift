@@ -111,10 +111,13 @@ extension Situation {
 }
 
 extension Look {
-    /// Whether parameters that were just given to Patroni are not in force yet.
-    func hasMoreUnusedParameters(than earlier: Look) -> Bool {
-        earlier.plan.steps.contains(where: \.changesParameters)
-            && !plan.withoutEffect.isSubset(of: earlier.plan.withoutEffect)
+    /// Whether parameters that were just given to Patroni are not in force yet, or still show as a pending restart.
+    func awaitsParameters(of earlier: Look) -> Bool {
+        let hasRestarts = plan.steps.flatMap(\.guards).contains {
+            if case .restartPending = $0 { true } else { false }
+        }
+        return earlier.plan.steps.contains(where: \.changesParameters)
+            && (hasRestarts || !plan.withoutEffect.isSubset(of: earlier.plan.withoutEffect))
     }
 }
 

@@ -1,18 +1,14 @@
-/// Patroni keeps a setting until somebody takes it out. So one that left the manifest, or that somebody gave Patroni
-/// by hand, is reported.
 extension Draft {
+    /// Reports the settings that somebody gave to Patroni directly. No plan changes them.
     func tellOfUndeclaredSettings() {
         guard let live = situation.observed.configuration?.value else { return }
         let rest = [PatroniSettings.standard, PatroniSettings.first].reduce(live) {
             ConfigurationDifference.patch(from: $1, to: $0) ?? .object([:])
         }
         let others = ConfigurationDifference.leaves(of: rest, live: rest).filter { setting in
-            setting.new != nil && !setting.path.isEmpty
+            setting.new != nil && setting.new != .object([:]) && !setting.path.isEmpty
                 && !(["pause"] + PermanentSlots.keys).contains(setting.path[0])
-                && !situation.desired.postgres.configuration.speaks(of: setting.path)
-                && !reportIfRemoved(
-                    DeclaredKeys.key(of: setting.path),
-                    value: "the value \(setting.shownOld.cut(toBytes: 120))", reset: "null")
+                && !situation.wantedConfiguration.speaks(of: setting.path)
                 // Spilo chose it, by the server's memory of that day.
                 && setting.parameter != "max_connections"
         }
@@ -27,13 +23,5 @@ extension Draft {
                 what: "Patroni keeps these settings, which the manifest does not declare:"
                     + " \(shown)\(more). To remove a setting, set it to null under"
                     + " postgres.configuration"))
-    }
-}
-
-extension JSONValue {
-    /// Whether it says what is there, also by a value for all of it.
-    fileprivate func speaks(of place: [String]) -> Bool {
-        guard let key = place.first, case .object(let fields) = self else { return true }
-        return fields[key]?.speaks(of: Array(place.dropFirst())) ?? false
     }
 }

@@ -15,6 +15,7 @@ plan: |
   [7] -> #8 recreate:etcd-1@node-1, image quay.io/coreos/etcd:v3.5.32 → quay.io/coreos/etcd:v3.6.4
   [8] -> #9 recreate:etcd-2@node-2, image quay.io/coreos/etcd:v3.5.33 → quay.io/coreos/etcd:v3.6.4
   [9] -> #10 recreate:etcd-3@node-3, image quay.io/coreos/etcd:v3.5.32 → quay.io/coreos/etcd:v3.6.4
+  impact: irreversible: etcd cannot return to version 3.5
   note: [etcd-version-vulnerable] etcd 3.6.4 has a denial-of-service vulnerability: anyone who can reach its ports can exhaust its memory. Set etcd.image to v3.6.14 or a later 3.6 release, and apply
 ---
 manifest: { etcd: { environment: { ETCD_V2_DEPRECATION: write-only-skip-check } } }

@@ -17,7 +17,7 @@ plan: |
   [9] -> #12 reload:haproxy@node-3:2, the members' connection details have changed
   [10,11,12] -> #13 remove:postgres-1, replicaRestart, hazard single-copy, no longer in the manifest
   [13] -> #14 remove-files:node-1, no longer in the manifest
-  impact: reduced protection: only one copy of the data remains
+  impact: reduced protection: the data, or its newest commits, will have only one copy
 ---
 # Also where HAProxy gets another image itself.
 manifest: { haproxy: { image: "haproxy:3.1" } }
@@ -43,7 +43,7 @@ plan: |
   [18] -> #19 recreate:haproxy@node-2, writePause, image haproxy:3.0 → haproxy:3.1
   [19] -> #20 recreate:haproxy@node-3, writePause, image haproxy:3.0 → haproxy:3.1
   [17] -> #21 remove-files:node-1, no longer in the manifest
-  impact: reduced protection: only one copy of the data remains
+  impact: reduced protection: the data, or its newest commits, will have only one copy
 ---
 manifest: { haproxy: { ports: { write: 6000 } } }
 only: [blocked]

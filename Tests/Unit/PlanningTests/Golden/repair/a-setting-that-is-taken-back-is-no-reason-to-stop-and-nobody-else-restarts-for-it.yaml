@@ -14,12 +14,12 @@ plan: |
 # Without the edit: nobody else tries it.
 manifest: { postgres: { configuration: { postgresql: { parameters: { huge_pages: "on" } } } } }
 plan: |
-  blocked: [change-breaks-member] postgres-3: it failed to start after this change: huge_pages try → on (not yet applied to postgres-1); expected this member to be streaming before the others are changed. To do: Read the member's log on node-3 (cd /opt/crm && docker compose logs postgres-3; the PostgreSQL log is in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put the old value into the manifest (null for a setting that had none), and apply. If the member's data is damaged, re-clone it by applying with --accept data-loss.
+  blocked: [change-breaks-member] postgres-3: it failed to start after this change: huge_pages try → on (not yet applied to postgres-1); expected this member to be streaming before the others are changed. To do: Read the member's log on node-3 (cd /opt/crm && docker compose logs postgres-3; the PostgreSQL log is in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put the manifest back as it was, and apply. If the member's data is damaged, re-clone it by applying with --accept data-loss.
   alarm: postgres-3 failed to start
 ---
 seen: { postgres-3: { container: { startedAt: 9990 } } }
 plan: |
-  blocked: [change-breaks-member] postgres-3: it failed to start after this change: huge_pages try → on (not yet applied to postgres-1); expected this member to be streaming before the others are changed. To do: Read the member's log on node-3 (cd /opt/crm && docker compose logs postgres-3; the PostgreSQL log is in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put the old value into the manifest (null for a setting that had none), and apply.
+  blocked: [change-breaks-member] postgres-3: it failed to start after this change: huge_pages try → on (not yet applied to postgres-1); expected this member to be streaming before the others are changed. To do: Read the member's log on node-3 (cd /opt/crm && docker compose logs postgres-3; the PostgreSQL log is in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put the manifest back as it was, and apply.
   alarm: postgres-3 failed to start
 ---
 applied: { postgres: { configuration: { postgresql: { parameters: { max_connections: 100 } } } } }
@@ -37,5 +37,5 @@ plan: |
 ---
 manifest: { postgres: { configuration: { postgresql: { parameters: { max_connections: 90000 } } } } }
 plan: |
-  blocked: [change-breaks-member] postgres-3: it failed to start after this change: max_connections 100 → 90000 (not yet applied to postgres-1); expected this member to be streaming before the others are changed. To do: Read the member's log on node-3 (cd /opt/crm && docker compose logs postgres-3; the PostgreSQL log is in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put the old value into the manifest (null for a setting that had none), and apply. If the member's data is damaged, re-clone it by applying with --accept data-loss.
+  blocked: [change-breaks-member] postgres-3: it failed to start after this change: max_connections 100 → 90000 (not yet applied to postgres-1); expected this member to be streaming before the others are changed. To do: Read the member's log on node-3 (cd /opt/crm && docker compose logs postgres-3; the PostgreSQL log is in /home/postgres/pgdata/pgroot/pg_log in the container). To roll back, put the manifest back as it was, and apply. If the member's data is damaged, re-clone it by applying with --accept data-loss.
   alarm: postgres-3 failed to start

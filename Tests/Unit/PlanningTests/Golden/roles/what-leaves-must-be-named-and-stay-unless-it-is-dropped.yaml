@@ -4,11 +4,11 @@ seen:
     roles: { web: { login: true, inherits: true, given: [], ties: { crm: objects } } }
     databases: { crm: { owner: postgres }, old: { owner: web, given: [] } }
 plan: |
-  [] -> #1 let-go, the manifest no longer lists web; each is kept with its password and privileges. To remove one, set its value to drop, as in web: drop; the manifest no longer lists old; each is kept with its data. To remove one, set its value to drop, as in old: drop
+  [] -> #1 let-go, the manifest no longer lists web; each is kept with the objects that it owns, and with the login that no manifest gave it. To remove one, set its value to drop, as in web: drop; the manifest no longer lists old; each is kept with its data and extensions. To remove one, set its value to drop, as in old: drop
 ---
 manifest: { postgres: { roles: { web: drop } } }
 plan: |
-  [] -> #1 let-go, the manifest no longer lists old; each is kept with its data. To remove one, set its value to drop, as in old: drop
+  [] -> #1 let-go, the manifest no longer lists old; each is kept with its data and extensions. To remove one, set its value to drop, as in old: drop
   blocked: [role-has-dependencies] role web: the role owns the database old, owns objects in crm; expected a role without objects or privileges. To do: Open matriarch psql in each of these databases and run REASSIGN OWNED BY "web" TO another role, then DROP OWNED BY "web".
 ---
 manifest: { postgres: { databases: { old: drop } } }

@@ -46,4 +46,5 @@ plan: |
   [31,32,33] -> #34 close-etcd:etcd-1, at this point in the plan, Patroni has a certificate on every member
   [34] -> #35 close-etcd:etcd-2, at this point in the plan, Patroni has a certificate on every member
   [35] -> #36 close-etcd:etcd-3, at this point in the plan, Patroni has a certificate on every member
+  impact: irreversible: TLS cannot be disabled again
   impact: access lost: monitoring must use HTTPS for Patroni, etcd and HAProxy

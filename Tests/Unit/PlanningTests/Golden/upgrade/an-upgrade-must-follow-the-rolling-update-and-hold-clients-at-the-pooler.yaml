@@ -28,7 +28,7 @@ plan: |
   [22] -> #24 upgrade-finished:node-2, an interrupted apply resumes from this record
   [22] -> #25 upgrade-finished:node-3, an interrupted apply resumes from this record
   impact: irreversible: a later rollback to the old version loses all writes since the upgrade
-  impact: reduced protection: only one copy of the data remains
+  impact: reduced protection: the data, or its newest commits, will have only one copy
   note: [pooler-vulnerable] PgBouncer 1.24.1 has a vulnerability: anyone who knows a password from its auth_file can log in as other roles, including superusers. Set pooler.image to version 1.26.1 or later, and apply
   note: [upgrade-extensions] the image must include these extensions for PostgreSQL 18, which apply checks before it changes a member: citext, plpgsql
   note: [upgrade-side-effects] the manifest has no backups block, so no backup is created before or after the upgrade
