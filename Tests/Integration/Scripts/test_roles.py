@@ -106,11 +106,14 @@ class RoleTests(unittest.TestCase):
         seen = self.look()
         self.assertEqual([seen["databases"]["shop"][key] for key in ("owner", "given")], ["shop", ["pgcrypto"]])
         self.assertEqual(seen["roles"]["web"], {"login": True, "inherits": True, "connections": 5, "attributes": [],
-                                                "groups": ["writes:shop"], "given": ["writes:shop"]})
+                                                "groups": ["writes:shop"], "given": ["writes:shop"],
+                                                "givenKeys": ["login"], "hasGivenLogin": True})
+        self.assertEqual(seen["databases"]["shop"]["givenKeys"], ["owner"])
         self.assertIn("mark", seen["roles"]["shop"])
         self.assertNotIn("SCRAM", json.dumps(seen))
         self.server.sql("postgres", "alter role shop password 'by hand'")
         self.assertNotIn("mark", self.look()["roles"]["shop"])
+        self.assertTrue(self.look()["roles"]["shop"]["hasGivenPassword"])
 
     def test_a_role_is_dropped_only_once_nothing_belongs_to_it(self):
         self.server.sql("shop", "create table kept ()", user="shop")
