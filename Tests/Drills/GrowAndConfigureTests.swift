@@ -9,7 +9,9 @@ extension LabTests {
             arguments: [120, 80])
         func grow(connections: Int) throws {
             try Lab.lab("up", "three")
+            // Without a limit, the member that has to share its server would be recreated too.
             let manifest = try Manifest.three()
+                .replacing("replicas: 2", "replicas: 2\n  resources: { memory: 2GiB }")
             if try Matriarch.plan(manifest).status != 0 { try Matriarch.apply(manifest) }
             try Matriarch.apply(
                 try manifest.replacing("replicas: 2", "replicas: 3")

@@ -67,8 +67,11 @@ extension ImpactAssessment {
         guard old.hasGivenLogin != true else {
             return change.losesPassword ? [Impact(.accessLost, text)] : []
         }
-        guard change.losesPassword || change.endsSessions else { return [] }
-        let advice = "; to keep it, declare the role with password: keep"
+        let losesLogin =
+            change.role.mayLogIn == false && old.hasGivenPassword == true
+            && desired.postgres.catalog.roles[change.name]?.mayLogIn == nil
+        guard change.losesPassword || losesLogin else { return [] }
+        let advice = "; to prevent that, declare the role and set its password key to keep"
         return [Impact(.accessLost, text + advice, requires: .passwords)]
     }
 

@@ -77,7 +77,7 @@ package struct DeclaredKeys: Codable, Equatable, Sendable {
         }
         for (name, role) in postgres.catalog.roles {
             keys += role.attributes.filter(\.value).keys.map { .attribute($0, role: name) }
-            if role.mayLogIn == true { keys.append(.login(role: name)) }
+            if role.mayLogIn == true, role.password == nil { keys.append(.login(role: name)) }
         }
         self.init(keys: Set(keys.map(\.text)))
     }

@@ -157,6 +157,18 @@ import Testing
         #expect(try hazards("{ postgres: { roles: { app: { password: keep } } } }") { _ in } == nil)
         // Somebody has set another password in SQL.
         #expect(try hazards(new) { $0.mark = nil } == nil)
+        let empty = "{ postgres: { roles: { app: { password: null } } } }"
+        #expect(
+            try hazards(empty) { ($0.mark, $0.hasGivenLogin, $0.givenKeys) = (nil, nil, ["login"]) }
+                == [.passwords])
+        let advice = try look(to: empty) { change(role: "app", in: &$0) { $0.hasGivenLogin = nil } }
+        #expect(
+            advice.plan.steps.flatMap(\.impacts).contains {
+                $0.text.hasSuffix("password key to keep")
+            })
+        let kept = "{ postgres: { roles: { staff: { password: keep } } } }"
+        let withLogin = kept.replacing("keep", with: "keep, login: true")
+        #expect(causes(try look(from: withLogin, to: kept)) == ["staff.login true → false"])
         let gone = "{ postgres: { roles: { app: null }, databases: { shop: null } } }"
         #expect(try hazards(gone) { ($0.mark, $0.hasGivenLogin) = (nil, nil) } == [.passwords])
     }
@@ -191,9 +203,33 @@ import Testing
         }
         #expect(
             seen == [
-                "it would be 10, but the leader has 11 slots",
+                "it would be 10, but the leader needs 11 slots",
                 "it would be lowered, but the replication slots are unknown: timed out",
             ])
+    }
+
+    @Test("permanent slots count without a leader, and so do those that the plan adds")
+    func permanentSlots() throws {
+        let slots = (1...9).map { "cdc_\($0): { type: physical }" }.joined(separator: ", ")
+        let added = try look(
+            from: parameters("{ max_replication_slots: 30 }"),
+            to: "{ postgres: { slots: { \(slots) } } }")
+        #expect(added.plan.blockers.map(\.code) == [.slotsNeedWalLevel])
+        let logical =
+            "{ postgres: { slots: { cdc: { type: logical, database: shop, plugin: pgoutput } } } }"
+        let down = try look(from: logical, to: parameters("{ wal_level: null }")) { observed in
+            observed.members = observed.members.mapValues { reading in
+                reading.map {
+                    var member = $0
+                    (member.role, member.state, member.replicationState) = (
+                        .replica, .startFailed, nil
+                    )
+                    return member
+                }
+            }
+            observed.views = [:]
+        }
+        #expect(down.plan.blockers.map(\.code).contains(.slotsNeedWalLevel))
     }
 
     @Test("new ports move the members of a cluster whose record has no ports")

@@ -34,4 +34,4 @@ SET statement_timeout = '60s';
 SELECT coalesce(min(oid), 0) AS dropped FROM pg_roles WHERE rolname = 'shop' \gset
 DROP ROLE IF EXISTS "shop";
 SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid = :dropped;
-DELETE FROM matriarch.declared WHERE kind IN ('role', 'role-settings', 'role-login') AND name = 'shop';
+DELETE FROM matriarch.declared WHERE kind IN ('role', 'role-settings', 'role-keys', 'role-login') AND name = 'shop';

@@ -37,9 +37,11 @@ WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'web')
 ALTER ROLE "reports" LOGIN CONNECTION LIMIT -1;
 GRANT "reads:shop" TO "reports";
 INSERT INTO matriarch.declared VALUES ('role', 'reports', ARRAY['reads:shop']::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
+INSERT INTO matriarch.declared VALUES ('role-keys', 'reports', ARRAY['login']::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 INSERT INTO matriarch.declared VALUES ('role-login', 'reports', ARRAY[]::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 ALTER ROLE "shop" LOGIN CONNECTION LIMIT -1;
 INSERT INTO matriarch.declared VALUES ('role', 'shop', ARRAY[]::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
+INSERT INTO matriarch.declared VALUES ('role-keys', 'shop', ARRAY['login']::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 INSERT INTO matriarch.declared VALUES ('role-login', 'shop', ARRAY[]::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 ALTER ROLE "shop" PASSWORD 'SCRAM-SHA-256$4096:5RM6eIOXb52ICq7MtS9ACA==$/BkVNx58AMSxEbEjhUBmM1jkw5CTBarAaBorNfLUmDA=:xefA8cx17eH0gFL+gdpFGsmkf1gilZjxyxxALMtj1g8=';
 UPDATE matriarch.declared SET mark = '97e96349b6f7d757c42a94b1f42fa7e5',
@@ -48,6 +50,7 @@ FROM pg_authid WHERE (kind, name, rolname) = ('role', 'shop', 'shop');
 ALTER ROLE "web" LOGIN CONNECTION LIMIT 5;
 GRANT "writes:shop" TO "web";
 INSERT INTO matriarch.declared VALUES ('role', 'web', ARRAY['writes:shop']::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
+INSERT INTO matriarch.declared VALUES ('role-keys', 'web', ARRAY['login']::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 INSERT INTO matriarch.declared VALUES ('role-login', 'web', ARRAY[]::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 COMMIT;
 SELECT 'CREATE DATABASE "shop"'
@@ -55,6 +58,7 @@ WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = 'shop')
 \gexec
 INSERT INTO matriarch.declared VALUES ('database', 'shop', ARRAY['pgcrypto']::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 ALTER DATABASE "shop" OWNER TO "shop";
+INSERT INTO matriarch.declared VALUES ('database-keys', 'shop', ARRAY['owner']::text[]) ON CONFLICT (kind, name) DO UPDATE SET items = excluded.items;
 \connect -reuse-previous=on 'postgresql:///shop'
 SET role = none;
 SET search_path = pg_catalog, pg_temp;

@@ -31,12 +31,10 @@ extension CatalogStage {
         -> Catalog.Role
     {
         var role = withoutRemovedAttributes(role, named: name, seen)
-        let hadLogin =
-            removed.contains(.login(role: name)) || seen?.mark != nil
-            || seen?.givenKeys?.contains("login") == true
-        if role.mayLogIn == nil, role.password == nil, !role.keepsPassword, hadLogin {
-            role.mayLogIn = false
-        }
+        // A password implies the login, and so does keeping that password.
+        let wasImplied = seen?.mark != nil || seen?.givenKeys?.contains("login") == true
+        let hadLogin = removed.contains(.login(role: name)) || wasImplied && !role.keepsPassword
+        if role.mayLogIn == nil, role.password == nil, hadLogin { role.mayLogIn = false }
         return role
     }
 

@@ -4,7 +4,7 @@ struct SlotLimits: Stage {
 
     /// Blocks such a value, whether this plan sets it or only its restart is pending.
     func refuse() {
-        guard let leader = situation.health.leader else { return }
+        let leader = situation.health.leader
         let level = change(of: "wal_level", on: leader)
         let endsLogical = level.map { $0.old == "logical" && $0.new != "logical" } ?? false
         let limit = change(of: "max_replication_slots", on: leader).flatMap { change in
@@ -12,13 +12,15 @@ struct SlotLimits: Stage {
         }
         guard endsLogical || limit != nil else { return }
         // The leader is asked only once a first plan has shown that it restarts.
-        let activity = situation.observed.statistics(of: leader)
+        let activity = leader.map(situation.observed.statistics) ?? .missing
         if activity.isObserved, let reason = activity.reason {
             return block(
                 endsLogical ? "wal_level" : "max_replication_slots",
                 "it would be lowered, but the replication slots are unknown: \(reason)")
         }
+        // Patroni creates the new slots before the restart, and may not have dropped the old ones by then.
         let permanent = PermanentSlots.all(in: situation.observed.configuration?.value)
+            .merging(PermanentSlots.all(in: situation.wantedConfiguration)) { old, _ in old }
         let logical = Set(permanent.filter { $1["plugin"]?.string != nil }.keys)
             .union(activity.value?.logicalSlots ?? [])
         if endsLogical, !logical.isEmpty {
@@ -27,24 +29,26 @@ struct SlotLimits: Stage {
                 "it would no longer be logical, but the cluster has logical replication slots: "
                     + logical.sorted().map { $0.cut(toBytes: 64) }.abridged)
         }
-        let replicas = situation.live.keys.filter { $0 != leader }
+        let replicas = Set(situation.topology.members.map(\.name)).union(situation.live.keys)
+            .sorted().puttingLast { $0 == leader }.dropLast()
         let count = Set(permanent.keys).union(activity.value?.slots ?? [])
             .union(replicas.map(situation.observed.slotName)).count
         if let limit, limit < count {
             block(
-                "max_replication_slots", "it would be \(limit), but the leader has \(count) slots")
+                "max_replication_slots", "it would be \(limit), but the leader needs \(count) slots"
+            )
         }
     }
 
     /// The value that the leader runs with, and the one that it is to get; `nil` if the plan has no say in it.
-    private func change(of name: String, on leader: MemberName) -> PendingParameter? {
+    private func change(of name: String, on leader: MemberName?) -> PendingParameter? {
         func value(in configuration: JSONValue?) -> String? {
             configuration?["postgresql"]?["parameters"]?[name].flatMap {
                 ($0 == .null ? PatroniSettings.parameters[name] : $0)?.plainText
             }
         }
         let running =
-            situation.health[leader].answer?.pendingParameters[name]?.old
+            leader.flatMap { situation.health[$0].answer?.pendingParameters[name]?.old }
             ?? value(in: situation.observed.configuration?.value)
         guard let running, let wanted = value(in: situation.wantedConfiguration) else { return nil }
         return PendingParameter(old: running, new: wanted)
