@@ -111,7 +111,7 @@ package struct ConfigurationChange: Equatable, Sendable {
         return isReadAtStart ?? Parameter.known[parameter.lowercased()]?.isReadAtStart ?? false
     }
 
-    /// The leader never had `old`, and nobody who starts now needs another restart for it.
+    /// The member that runs with `running` never had `old`, and needs no restart.
     var isTakenBack: Bool {
         guard let running else { return false }
         return [nil, .null].contains(new) || new.flatMap(ConfigurationDifference.scalar) == running

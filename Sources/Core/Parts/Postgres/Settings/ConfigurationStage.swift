@@ -142,7 +142,7 @@ struct ConfigurationStage {
     /// anyway.
     func restart(_ rollout: RolloutStage) {
         guard !isNew, let leader = situation.health.leader, draft.blockers.isEmpty else { return }
-        let forced = changes.filter { $0.needsRestart && !$0.isTakenBack }
+        let forced = restartingChanges(on: leader)
         let switches = draft.steps.contains {
             if case .patroni(.switchover) = $0.action { true } else { false }
         }
@@ -151,7 +151,7 @@ struct ConfigurationStage {
             // Before the leader has the lower value, a standby starts with the higher one.
             if draft.restarted.contains(name) { return leaderFirst }
             guard situation.health.isSound(name) else { return false }
-            return !forced.isEmpty || isPending(name)
+            return !restartingChanges(on: name).isEmpty || isPending(name)
         }
         guard draft.isEverythingSeen(pending, before: "a member restarts") else { return }
         // After a switchover the leader is another; its own restart then comes with the replicas'.
@@ -163,11 +163,28 @@ struct ConfigurationStage {
                 rollout.switchover(
                     from: name, to: successor,
                     because: [.topology("\(name) is the leader and needs a restart")]
-                        + causes(name, forced),
+                        + causes(name),
                     guards: [.restartPending(name)])
             } else {
-                restart(name, leads: name == now, forced)
+                restart(name, leads: name == now)
             }
+        }
+    }
+
+    /// The changes for which a member has to restart. After an apply that ended halfway, some members still run with
+    /// the value that a revert returns to, and others do not.
+    private func restartingChanges(on name: MemberName) -> [ConfigurationChange] {
+        changes(on: name).filter { $0.needsRestart && !$0.isTakenBack }
+    }
+
+    /// The changes, with the values that this member still runs with.
+    private func changes(on name: MemberName) -> [ConfigurationChange] {
+        changes.map { change in
+            var change = change
+            change.running = change.parameter.flatMap {
+                situation.health[name].answer?.pendingParameters[$0]?.old
+            }
+            return change
         }
     }
 
@@ -191,7 +208,7 @@ struct ConfigurationStage {
 
     /// What a member has yet to restart for, without what this plan takes back.
     private func pending(_ name: MemberName) -> [(key: String, value: PendingParameter)] {
-        let takenBack = changes.filter(\.isTakenBack).map(\.parameter)
+        let takenBack = changes(on: name).filter(\.isTakenBack).map(\.parameter)
         return situation.pendingParameters(of: name).filter { !takenBack.contains($0.key) }
             .sorted { $0.key < $1.key }
     }
@@ -206,7 +223,8 @@ struct ConfigurationStage {
         }
     }
 
-    private func causes(_ name: MemberName, _ forced: [ConfigurationChange]) -> [Cause] {
+    private func causes(_ name: MemberName) -> [Cause] {
+        let forced = restartingChanges(on: name)
         guard forced.isEmpty else { return forced.map(\.cause) }
         let pending = pending(name)
         return pending.isEmpty
@@ -214,7 +232,7 @@ struct ConfigurationStage {
             : pending.map { .field($0.key, from: $0.value.old, to: $0.value.new) }
     }
 
-    private func restart(_ name: MemberName, leads: Bool, _ forced: [ConfigurationChange]) {
+    private func restart(_ name: MemberName, leads: Bool) {
         var guards = [Guard.restartPending(name)]
         // After a decrease it must have replayed the leader's lower value before it restarts.
         if !leads, let leader = situation.health.leader, leader != name {
@@ -227,7 +245,7 @@ struct ConfigurationStage {
             guards.append(.othersStreaming(besides: name, maxLag: situation.maxLag))
         }
         draft.add(
-            "restart-postgres:\(name)", .patroni(.restart(name)), because: causes(name, forced),
+            "restart-postgres:\(name)", .patroni(.restart(name)), because: causes(name),
             in: .members, after: draft.created + draft.lastTakenDown,
             while: isOutage ? .isAlone : leads ? .leads : .othersStream, guards: guards,
             done: .noPendingRestart(name, maxLag: situation.maxLag))
