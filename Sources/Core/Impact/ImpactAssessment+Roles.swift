@@ -37,7 +37,7 @@ extension ImpactAssessment {
         if couldLogIn { impacts += lossOfPassword(by: change, from: old) }
         if change.endsSessions {
             impacts.append(
-                Impact(.accessLost, "the sessions of \(role) on the leader are terminated"))
+                Impact(.accessLost, "the sessions of \(role) are terminated"))
         }
         for attribute in Catalog.Attribute.allCases {
             let had = old.attributes?.contains(attribute.rawValue) == true

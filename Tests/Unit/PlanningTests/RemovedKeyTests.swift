@@ -129,6 +129,21 @@ import Testing
         #expect(unchanged.plan.notes.contains { $0.code == .notInManifest })
     }
 
+    @Test("a former role's sessions end on every member")
+    func sessions() throws {
+        let look = try look(from: "{ postgres: { roles: { web: { password: { secret: one } } } } }")
+        let task = try #require(look.plan.steps.compactMap { $0.action.task as? GiveRoles }.first)
+        let nodes = try task.effects(Facts(blueprint: look.blueprint, observed: look.observed))
+            .compactMap {
+                if case .command(let command, let node) = $0, !command.summary.hasPrefix("write ") {
+                    node
+                } else {
+                    nil
+                }
+            }
+        #expect(nodes == ["a", "b", "c"])
+    }
+
     @Test("a restricted role loses its login before any container loses the role's rules")
     func restrictedRole() throws {
         let old =

@@ -23,7 +23,9 @@ extension CatalogTask {
             """ + (try statements(blueprint))
     }
 
-    func effects(_ facts: Facts) throws -> [Effect] {
+    func effects(_ facts: Facts) throws -> [Effect] { try effectsOnLeader(facts) }
+
+    func effectsOnLeader(_ facts: Facts) throws -> [Effect] {
         let place = try facts.seen(try facts.leader())
         let sql = ResolvedText(sensitive: Secret(try script(facts.blueprint)))
         let note = ObservedCatalog.note.file(true)
@@ -123,10 +125,28 @@ struct GiveRoles: CatalogTask {
 
                 """
         }
-        return sql + "COMMIT;\n"
-            + changes.filter(\.endsSessions).map {
-                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = \(SQL.literal($0.name));\n"
-            }.joined()
+        return sql + "COMMIT;\n" + termination
+    }
+
+    /// A session on a replica could otherwise keep reading, with the privileges of a role that it has switched to.
+    func effects(_ facts: Facts) throws -> [Effect] {
+        guard !termination.isEmpty else { return try effectsOnLeader(facts) }
+        let replicas = ClusterHealth(facts.observed).members.values.filter(\.serves).map(\.name)
+            .filter { $0 != facts.observed.leader }.sorted()
+        return try effectsOnLeader(facts)
+            + replicas.map { name in
+                let place = try facts.seen(name)
+                let sql = ResolvedText(SQL.settings + termination)
+                return .command(
+                    try .psql(sql, summary: "end sessions on \(name)", in: place.container.id),
+                    on: place.node)
+            }
+    }
+
+    private var termination: String {
+        changes.filter(\.endsSessions).map {
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = \(SQL.literal($0.name));\n"
+        }.joined()
     }
 }
 

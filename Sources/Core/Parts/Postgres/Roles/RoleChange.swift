@@ -64,7 +64,7 @@ struct RoleChange: Hashable, Sendable {
         if causes.isEmpty { return nil }
     }
 
-    /// Whether the step terminates the role's sessions on the leader.
+    /// Whether the step terminates the role's sessions.
     var endsSessions: Bool { isLeaving && role.mayLogIn == false }
 
     /// Those that no apply gave it. They stay.
