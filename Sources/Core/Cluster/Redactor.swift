@@ -62,6 +62,12 @@ package struct Redactor: Sendable {
         }
     }
 
+    /// Whether the text has one of the values that the redactor was made with.
+    func containsValue(_ text: String) -> Bool {
+        !forms.isEmpty
+            && Unescaped.readings(of: Array(text.utf8)).contains { !places(in: $0).isEmpty }
+    }
+
     /// The text with `(sensitive)` for each secret, and for what a cut left of one: its beginning
     /// before a "…", its end after one.
     package func redact(_ text: String) -> String {

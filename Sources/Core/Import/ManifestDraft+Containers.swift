@@ -187,8 +187,12 @@ extension ManifestDraft {
 
     /// Where a program's words may have a secret; `nil`: nowhere.
     func doubt(in words: [String], at place: Place) -> String? {
-        if isSecret(words.joined(separator: " ")) { return "its arguments" }
-        return place.container.managedBy == nil ? plainTexts.doubt(in: words) : nil
+        let text = words.joined(separator: " ")
+        // A manifest has had these words in plain text, so a script that merely mentions a password is kept.
+        guard place.container.managedBy == nil else {
+            return containsKnownSecret(text) ? "its arguments" : nil
+        }
+        return isSecret(text) ? "its arguments" : plainTexts.doubt(in: words)
     }
 
     /// A manifest may be in a repository: what only might be a secret is taken for one, too.

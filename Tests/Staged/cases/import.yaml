@@ -334,3 +334,13 @@ has:
   - "- services.app: .*environment.SITE"
   - "0 to change, 0 to remove"
 lacks: ["made-?up", JBSWY3DP, 0123456789abcdef, bWFkZXVw, x4711y, "recreate ", "^Blockers"]
+---
+# The script of init's gateway was omitted, and the imported manifest recreated Kong without its routes.
+right: A script that Matriarch has deployed is imported, although it mentions a password.
+before.yaml:
+  services: { web: { image: "haproxy:3.0", node: a, command: [sh, -c, 'login --password=$PASSWORD; password: none'] } }
+world: { applied: before.yaml }
+run: matriarch import root@192.0.2.1 --yes
+has: ['password: none']
+lacks: contains a secret
+exit: 0
