@@ -243,8 +243,10 @@ struct Validator {
     ) {
         // A secret's value in place of its source is not repeated.
         let isText = if case .string = node.scalar { !shape.isScalar } else { false }
+        let isSecret = shape.object?.insteadOfText != nil && node.scalar != nil && !node.isNull
+        let found = isText ? "a string" : isSecret ? "a single value" : node.shown
         add(
-            node.isNull ? place : node.mark, "\(path.named) is \(isText ? "a string" : node.shown)",
+            node.isNull ? place : node.mark, "\(path.named) is \(found)",
             expected: shape.expectation, hint: hint)
     }
 

@@ -178,7 +178,8 @@ extension Catalog {
                                 "secret", .text(.secretName), isRequired: true,
                                 "The name of the secret.")
                         ],
-                        insteadOfText: "refer to a secret that holds the password: { secret: NAME }"
+                        insteadOfText:
+                            "refer to a secret that holds the password: { secret: NAME }, or write keep"
                     )),
             ]),
             "The secret that holds the role's password, or keep for the current password. Removing the key"
