@@ -4,7 +4,7 @@ seen:
     roles: { web: { login: true, inherits: true, given: [], ties: { crm: objects } } }
     databases: { crm: { owner: postgres }, old: { owner: web, given: [] } }
 plan: |
-  [] -> #1 let-go, the manifest no longer lists web; each is kept with the objects that it owns, and with the login that no manifest gave it. To remove one, set its value to drop, as in web: drop; the manifest no longer lists old; each is kept with its data and extensions. To remove one, set its value to drop, as in old: drop
+  [] -> #1 let-go, the manifest no longer lists web; each is kept with the objects that it owns, and can still log in. To remove one, set its value to drop, as in web: drop; the manifest no longer lists old; each is kept with its data and extensions. To remove one, set its value to drop, as in old: drop
 ---
 manifest: { postgres: { roles: { web: drop } } }
 plan: |
