@@ -340,7 +340,7 @@ right: A script that Matriarch has deployed is imported, although it mentions a 
 before.yaml:
   services: { web: { image: "haproxy:3.0", node: a, command: [sh, -c, 'login --password=$PASSWORD; password: none'] } }
 world: { applied: before.yaml }
-run: matriarch import root@192.0.2.1 --yes
+run: matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes
 has: ['password: none']
 lacks: contains a secret
 exit: 0

@@ -58,6 +58,6 @@ exit: 0
 right: import keeps a declared setting whose name suggests a secret, because the next plan would reset it.
 before.yaml: { postgres: { configuration: { postgresql: { parameters: { app.api_password: strict } } } } }
 world: { applied: before.yaml }
-run: matriarch import root@192.0.2.1 --yes
+run: matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes
 has: ['app.api_password.*strict']
 exit: 0
