@@ -20,7 +20,7 @@ secrets:
   backup-encryption: { env: BACKUP_ENCRYPTION_KEY }
 
 etcd:
-  image: quay.io/coreos/etcd:v3.5.33@sha256:fa1c1ac21f1b85984623093ef7f5e3fdbe9bbd109de1d2c8107db5fa3b27a540
+  image: quay.io/coreos/etcd:v3.5.33@sha256:8a4f3bc3a4e895676eeed279a01bd14dda9a81b14e687b4bfa49ad197088231e
   members:
     etcd-1: { node: node-1 }
     etcd-2: { node: node-2 }
@@ -55,11 +55,11 @@ postgres:
         effective_io_concurrency: 200
 
 haproxy:
-  image: haproxy:3.0@sha256:f6551fac5df6a69b6f1b58825b59d79e58d740658b2b27d211b9885eb93fd1cc
+  image: haproxy:3.0@sha256:2d3869a83a6f3983a6168fb4f9d90d9e7b847bfbf11fc7da0bc52787e2b11661
   nodes: [node-1, node-2, node-3]
 
 pooler:
-  image: edoburu/pgbouncer:v1.26.1-p0@sha256:2b9ea8fb32cf1a805b3ad35cce10ead1c2d399cb49d289decc6155f051afb90d
+  image: edoburu/pgbouncer:v1.26.1-p0@sha256:73d437c27d1d774307ac6475e659946919a315f7c88fcd192661f48da163a1d1
   nodes: [node-1, node-2, node-3]
 
 tls:
