@@ -190,7 +190,7 @@ extension ManifestDraft {
         let text = words.joined(separator: " ")
         // A manifest has had these words in plain text, so a script that merely mentions a password is kept.
         guard place.container.managedBy == nil else {
-            return containsKnownSecret(text) ? "its arguments" : nil
+            return Redactor(allSecrets).containsValue(text) ? "its arguments" : nil
         }
         return isSecret(text) ? "its arguments" : plainTexts.doubt(in: words)
     }

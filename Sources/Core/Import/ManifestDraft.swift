@@ -75,8 +75,6 @@ package struct ManifestDraft {
         redactor.redact(text) != text || SecretLooks.hasKeyAddress(text)
     }
 
-    func containsKnownSecret(_ text: String) -> Bool { redactor.containsValue(text) }
-
     /// As it was placed, with nothing but who is where.
     func plainTopology() -> Topology {
         var draft = self
