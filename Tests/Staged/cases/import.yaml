@@ -338,9 +338,10 @@ lacks: ["made-?up", JBSWY3DP, 0123456789abcdef, bWFkZXVw, x4711y, "recreate ", "
 # The script of init's gateway was omitted, and the imported manifest recreated Kong without its routes.
 right: A script that Matriarch has deployed is imported, although it mentions a password.
 before.yaml:
-  services: { web: { image: "haproxy:3.0", node: a, command: [sh, -c, 'login --password=$PASSWORD; password: none'] } }
+  services: { web: { image: "haproxy:3.0", node: a, entrypoint: [sh, -c], command: ['login --password=$PASSWORD; password: none'] } }
 world: { applied: before.yaml }
-run: matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes
-has: ['password: none']
-lacks: contains a secret
+run: >-
+  sh -c 'matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes -o found.yaml
+  && matriarch plan found.yaml --detailed-exitcode'
+has: matches the manifest
 exit: 0

@@ -55,9 +55,10 @@ run: matriarch plan cluster.yaml --detailed-exitcode
 has: matches the manifest
 exit: 0
 ---
-right: import keeps a declared setting whose name suggests a secret, because the next plan would reset it.
-before.yaml: { postgres: { configuration: { postgresql: { parameters: { app.api_password: strict } } } } }
+right: import keeps a declared setting whose name suggests a secret, or says that the next apply resets it.
+before.yaml: { postgres: { configuration: { postgresql: { parameters: { app.api_password: long-enough, app.old_password: abc } } } } }
 world: { applied: before.yaml }
 run: matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes
-has: ['app.api_password.*strict']
+has: ['app.old_password.*abc', 'app.api_password was omitted.*The next apply resets it']
+lacks: long-enough
 exit: 0

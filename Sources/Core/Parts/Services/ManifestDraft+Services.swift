@@ -1,3 +1,5 @@
+import LibYAML
+
 extension ManifestDraft {
     // MARK: - Supabase
 
@@ -81,9 +83,9 @@ extension ManifestDraft {
         ]
         fields += [
             kind.map { port(of: place, $0) }
-                ?? ManifestTree.Field("ports", items: container.ports.map(\.description)),
-            command(of: place),
+                ?? ManifestTree.Field("ports", items: container.ports.map(\.description))
         ].compactMap(\.self)
+        fields += command(of: place)
         let (environment, own) = environment(of: places)
         if !own.isEmpty, container.managedBy != nil {
             note(
@@ -166,20 +168,30 @@ extension ManifestDraft {
         return .init("port", port.host)
     }
 
-    private mutating func command(of place: Place) -> ManifestTree.Field? {
+    private mutating func command(of place: Place) -> [ManifestTree.Field] {
         let container = place.container
         guard let blueprint, let words = container.command,
             words != blueprint.spec(place.address)?.program
-        else { return nil }
+        else { return [] }
         let key = container.hasOwnEntrypoint == true ? "entrypoint" : "command"
         if doubt(in: words, at: place) != nil {
-            guard container.managedBy != nil else { return nil }
+            guard container.managedBy != nil else { return [] }
             note(
                 "the \(key) of \(container.service) contains a secret, so it was omitted. A new"
                     + " container will use the image's default", at: keys(of: place))
-            return nil
+            return []
         }
-        return .init(key: key, value: .words(words), isOptional: true)
+        // Docker shows both as one list. Matriarch's compose file has them as they were declared.
+        let compose = observed.nodes[place.address.node]?.value?.composeText
+            .flatMap { YAMLStream.parse(Array($0.utf8)).documents.first?.olderJSON }
+        let entry = compose?["services"]?[container.composeService.rawValue]
+        let count = container.managedBy == nil ? nil : entry?["entrypoint"]?.array?.count
+        guard let count, count < words.count, key == "entrypoint" else {
+            return [.init(key: key, value: .words(words), isOptional: true)]
+        }
+        return [(key, words[..<count]), ("command", words[count...])].map {
+            .init(key: $0, value: .words(Array($1)), isOptional: true)
+        }
     }
 
     private mutating func health(of place: Place) -> ManifestTree.Field? {
