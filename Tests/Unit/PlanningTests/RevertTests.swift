@@ -97,7 +97,9 @@ private struct ClusterState {
                 values["\(name):\(path)"] = "\(file.mode) \(Self.text(of: file))"
             }
             for (path, certificate) in node.certificates?.own ?? [:] {
-                values["\(name):\(path) names"] = certificate.names.sorted().description
+                // A certificate is not replaced for the address of a server that it no longer needs.
+                let names = certificate.names.filter { !$0.isAddressLiteral }
+                values["\(name):\(path) names"] = names.sorted().description
             }
             for (path, authorities) in node.certificates?.trusted ?? [:] {
                 values["\(name):\(path) trusts"] = authorities.sorted().description
@@ -133,7 +135,9 @@ private struct ClusterState {
         values["\(place): labels"] = container.labels.map { "\($0)=\($1)" }.sorted().description
         values["\(place): mounts"] = container.mounts.sorted().description
         values["\(place): service"] = container.composeService.rawValue
+        values["\(place): ports"] = container.ports.sorted().description
         let skipped = [
+            "ports",
             "environment", "labels", "mounts", "madeWith", "directory", "serviceInCompose",
         ]
         for case (let field?, let value) in Mirror(reflecting: container).children
