@@ -79,6 +79,11 @@ import Testing
         )
         // The previous keys stay in these files, because the older backups need them.
         .filter { !(edit.key == "backups.encryption.secret" && $0.contains(":backups/")) }
+        // A certificate is not replaced because a proxy has left a server whose address it names.
+        .filter {
+            !(["haproxy", "pooler"].contains(edit.key)
+                && $0.contains(#"["certified address"], but"#))
+        }
         if !differences.isEmpty {
             Issue.record(
                 "\(edit.place): \(moment):\n\(differences.prefix(6).joined(separator: "\n"))")
@@ -97,9 +102,10 @@ private struct ClusterState {
                 values["\(name):\(path)"] = "\(file.mode) \(Self.text(of: file))"
             }
             for (path, certificate) in node.certificates?.own ?? [:] {
-                // A certificate is not replaced for the address of a server that it no longer needs.
-                let names = certificate.names.filter { !$0.isAddressLiteral }
-                values["\(name):\(path) names"] = names.sorted().description
+                for host in certificate.names {
+                    let kind = host.isAddressLiteral ? "address" : "name"
+                    values["\(name):\(path) \(kind) \(host)"] = "certified \(kind)"
+                }
             }
             for (path, authorities) in node.certificates?.trusted ?? [:] {
                 values["\(name):\(path) trusts"] = authorities.sorted().description
