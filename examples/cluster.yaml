@@ -220,8 +220,7 @@ postgres:
   #   strict: writes are refused when no replica is available
   synchronous: { mode: quorum, nodeCount: 1 }
 
-  # Optional. Stops a leader whose Patroni hangs or has crashed, before a replica is promoted. Default: true if
-  # the cluster has replicas.
+  # Optional. Stops a leader whose Patroni hangs or has crashed, before a replica is promoted. Default: true.
   fence: true
 
   # Optional. Permanent replication slots, which survive a switchover. Declare every slot that you need:

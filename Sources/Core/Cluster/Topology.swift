@@ -8,8 +8,8 @@ package struct Topology: Hashable, Sendable {
     package var dataSources: [ServiceName: VolumeMount.Source] = [:]
     /// What belongs to the data of each member and service.
     package var kept: [ServiceName: FixedAtCreation] = [:]
-    /// Whether the only member has a fence from the time when it had replicas. Removing that would be an outage.
-    var keepsFence = false
+    /// Whether a member's existing container was created without the fence.
+    var hasUnfencedMember = false
     var memberParameters: [MemberName: MemberParameters] = [:]
     /// Running containers that stay open to others, until `--accept close-ports`.
     package var exposures: [ContainerAddress: Exposure] = [:]

@@ -176,9 +176,9 @@ extension Topology {
         withStartInterval = Set(nodes.filter { $0.value.knowsStartInterval }.keys)
         namedDatabases = nodes.mapValues(PoolerRoute.namedDatabases).filter { !$0.value.isEmpty }
         kept = FixedAtCreation.all(self, observed)
-        keepsFence =
-            desired.postgres.fence == nil && !desired.postgres.hasOwnWatchdog && members.count == 1
-            && observed.container(members[0].address)?.mounts.hasFence == true
+        hasUnfencedMember = members.contains {
+            observed.container($0.address)?.mounts.hasFence == false
+        }
         memberParameters = MemberParameters.all(self, observed)
         encryption = Encryption(desired, observed)
     }

@@ -77,8 +77,9 @@ package final class Situation {
                     isWithoutSecrets: blueprint.secrets == nil,
                     imageID: node.images[spec.image]?.id,
                     isOnSingleServer: desired.isSingleNode,
-                    fenceProgram: observed.activity?[MemberName(address.service.rawValue)]?.value?
-                        .fenceProgram,
+                    fenceProgram: desired.postgres.requiresFence
+                        ? observed.activity?[MemberName(address.service.rawValue)]?.value?
+                            .fenceProgram : nil,
                     removedKeys: topology.removedKeys
                 )
                 var changes = difference.changes

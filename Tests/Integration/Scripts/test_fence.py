@@ -80,30 +80,41 @@ class FenceTests(unittest.TestCase):
         with self.assertRaises(psycopg2.Error):
             self.client.execute("select")
 
-    def test_it_stops_the_server_three_seconds_before_the_lock_expires(self):
+    def test_it_stops_the_server_before_the_lock_expires(self):
         device = self.arm()
         os.write(device, b"1")
         self.expect_running(20)
-        self.expect_running(46.9)
-        self.expect_stop(47)
+        self.expect_running(43.6)
+        self.expect_stop(43.7)
         until(lambda: not self.program.server_processes())
         self.assertEqual(self.tick(100), "")
 
     def test_it_follows_the_configured_ttl(self):
         self.arm()
         self.configure(ttl="60")
-        self.expect_running(56)
-        # Patroni raises a smaller value to 20.
+        self.expect_running(53)
+        # Patroni raises a smaller value to 20, and then lowers retry_timeout to 9.
         self.configure(ttl=5)
-        self.expect_running(16)
-        self.expect_stop(17)
+        self.expect_running(13.9)
+        self.expect_stop(14)
+
+    def test_it_allows_for_a_late_signal(self):
+        """Patroni's write of its status delayed the signal, and the fence acted after the lock had expired."""
+        for ttl, retry_timeout in (20, 6), (30, 10), (60, 20), (20, 8), (20, 3), (300, 140):
+            with self.subTest(ttl=ttl, retry_timeout=retry_timeout), mock.patch.object(self.program, "stop_server") as stop:
+                self.configure(ttl=ttl, retry_timeout=retry_timeout)
+                self.arm(at=retry_timeout / 3)
+                self.tick(ttl - 3.1)
+                stop.assert_not_called()
+                self.tick(ttl - 2.9)
+                stop.assert_called_once()
 
     def test_a_damaged_configuration_counts_as_the_default(self):
         self.arm()
-        for text in ("", "[1]", '{"ttl": null}', '{"ttl": "soon"}'):
+        for text in ("", "[1]", '{"ttl": null}', '{"ttl": "soon"}', '{"retry_timeout": []}'):
             (self.data / "patroni.dynamic.json").write_text(text)
-            self.expect_running(26)
-        self.expect_stop(27)
+            self.expect_running(23)
+        self.expect_stop(24)
 
     def test_it_does_nothing_unless_it_is_armed(self):
         self.expect_running(1000)
@@ -115,7 +126,7 @@ class FenceTests(unittest.TestCase):
         os.write(self.arm(), b"1" * 100 + b"V")
         self.tick(1)
         self.arm(10)
-        self.expect_stop(37)
+        self.expect_stop(34)
 
     def test_it_ignores_signals_from_before_its_start(self):
         self.program.DEVICE += "-old"
@@ -174,16 +185,20 @@ class FenceTests(unittest.TestCase):
         renewals.put(False)
         until(lambda: os.path.getsize(self.program.DEVICE))
         self.expect_running(40)
-        self.expect_running(66)
-        self.expect_stop(67)
+        self.expect_running(63)
+        self.expect_stop(64)
 
-    def serve_etcd(self, holder, seconds):
+    def serve_etcd(self, holder, seconds, members=("postgres-1", "postgres-2")):
         """A mock of etcd's gateway, behind an endpoint that is down."""
+        def key(name):
+            return base64.b64encode(f"/service/shop/{name}".encode()).decode()
+
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
                 request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
                 leader = {"kvs": [{"value": base64.b64encode(holder.encode()).decode(), "lease": "7"}]}
-                answers = {("/v3/kv/range", base64.b64encode(b"/service/shop/leader").decode()): leader,
+                answers = {("/v3/kv/range", key("leader")): leader,
+                           ("/v3/kv/range", key("members/"), key("members0"), True): {"kvs": [{"key": key("members/" + name)} for name in members]},
                            ("/v3/lease/timetolive", "7"): {"TTL": str(seconds.pop() if "ID" in request and seconds else -1)}}
                 self.send_response(200)
                 self.end_headers()
@@ -206,7 +221,7 @@ class FenceTests(unittest.TestCase):
 
     def ask_etcd(self, now):
         self.expect_running(now)
-        for request in self.fence.lock.requests.values():
+        for request in [*self.fence.lock.requests.values(), *self.fence.others.requests.values()]:
             request.join()
 
     def test_it_waits_while_etcd_confirms_the_lock(self):
@@ -221,7 +236,29 @@ class FenceTests(unittest.TestCase):
         self.serve_etcd("postgres-2", [28])
         self.arm()
         self.ask_etcd(20)
-        self.expect_stop(27)
+        self.expect_stop(24)
+
+    def test_it_is_idle_until_there_is_another_member(self):
+        members = ["postgres-1"]
+        self.serve_etcd("postgres-1", [], members)
+        self.arm()
+        self.ask_etcd(5)
+        self.ask_etcd(100)
+        members.append("postgres-2")
+        self.fence.others.refresh(105)
+        until(lambda: self.fence.others.were_seen)
+        self.expect_stop(105)
+
+    def test_it_remembers_a_member_that_is_down(self):
+        members = ["postgres-1", "postgres-2"]
+        self.serve_etcd("postgres-1", [], members)
+        self.ask_etcd(5)
+        members.pop()
+        self.program.DEVICE += "-after-a-restart"
+        self.fence = self.start_fence()
+        self.arm()
+        self.ask_etcd(5)
+        self.expect_stop(24)
 
     def test_the_check_tells_the_state(self):
         self.assertEqual(self.program.state(), "disarmed")

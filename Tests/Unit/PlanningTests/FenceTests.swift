@@ -55,9 +55,46 @@ import Testing
         world.desired.postgres.replicas = 0
         world.desired.postgres.members.removeAll { $0.name != "postgres-1" }
         #expect(try recreated(by: world.plan()).isEmpty)
-        #expect(try world.look().topology.keepsFence)
+        #expect(try world.look().topology.mountsFence)
         world.desired.postgres.fence = false
-        #expect(try !world.look().topology.keepsFence)
+        #expect(try !world.look().topology.mountsFence)
+    }
+
+    /// A cluster with one member, which was applied with this value of `postgres.fence` and now omits the key.
+    private func single(appliedWith fence: Bool?) throws -> World {
+        var world = World.three {
+            $0.postgres.replicas = 0
+            $0.postgres.members.removeAll { $0.name != "postgres-1" }
+            $0.postgres.fence = fence
+        }
+        try world.observeConverged()
+        world.desired.postgres.fence = nil
+        return world
+    }
+
+    @Test("is mounted in a single member, which is not recreated for another program")
+    func singleMember() throws {
+        var world = try single(appliedWith: nil)
+        let member = ContainerAddress("postgres-1", on: "node-1")
+        #expect(world.observed.container(member)?.mounts.hasFence == true)
+        world.observed.activity = [
+            "postgres-1": .known(PostgresActivity(isKnown: true, fenceProgram: "0"))
+        ]
+        #expect(try world.plan().steps.isEmpty)
+        world.desired.postgres.fence = true
+        #expect(try recreated(by: world.plan()) == ["recreate:postgres-1"])
+    }
+
+    @Test("reaches an existing single member with its first replica, and without an outage")
+    func growth() throws {
+        var world = try single(appliedWith: false)
+        #expect(try world.plan().steps.isEmpty)
+        #expect(try world.look().fenceCheck == nil)
+        world.desired = World.three().desired
+        let plan = try world.plan()
+        let step = try #require(plan.steps.first { $0.id == "recreate:postgres-1" })
+        #expect(step.causes.contains(.field("fence", from: "off", to: "on")))
+        #expect(plan.steps.allSatisfy { !$0.hazards.contains(.outage) })
     }
 
     @Test("takes its program along when it is removed")
@@ -123,10 +160,10 @@ import Testing
         #expect(look.fenceTrials.values.map(\.node) == ["node-1"])
     }
 
-    @Test("is left out for a single member, on request, and beside the manifest's own watchdog")
+    @Test("is left out on request, and beside the manifest's own watchdog")
     func leftOut() throws {
         let changes: [(inout Postgres) -> Void] = [
-            { $0.replicas = 0 }, { $0.fence = false },
+            { $0.fence = false },
             { $0.spiloConfiguration = .object(["watchdog": .object(["mode": .string("off")])]) },
         ]
         for change in changes {

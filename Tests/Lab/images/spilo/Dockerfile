@@ -11,11 +11,11 @@ RUN --mount=type=bind,from=patroni,target=/wheels \
             "$2" "$3" "$3" > "/usr/local/bin/$1" \
          && chmod +x "/usr/local/bin/$1"; \
     done \
- && rm -rf /etc/service
+ && rm -rf /etc/service && ln -s /run/service /etc/service
 COPY configure.py launch.sh /
 COPY scripts /scripts
-COPY service /etc/service/patroni
-COPY pgqd /etc/service/pgqd/run
+COPY service /run/service/patroni
+COPY pgqd /run/service/pgqd/run
 RUN mkdir -p /home/postgres/pgdata && chown -R postgres: /home/postgres \
  && chown postgres:root /run && chmod 775 /run
 # Compiled, since it starts for each file of the log.

@@ -41,8 +41,19 @@ extension Postgres {
     /// Whether the manifest configures Patroni's watchdog itself, which leaves no place for the fence.
     var hasOwnWatchdog: Bool { spiloConfiguration["watchdog"] != nil }
 
-    /// Whether the members have the fence. Nothing can replace the leader of a cluster with one member.
-    var usesFence: Bool { !hasOwnWatchdog && (fence ?? (replicas > 0)) }
+    /// Whether new containers get the fence. It is idle in a cluster that has never had a second member.
+    var usesFence: Bool { !hasOwnWatchdog && fence != false }
+
+    /// Whether a running member is recreated to get the current fence. For the only member, that would be an outage,
+    /// and no other member could be promoted.
+    var requiresFence: Bool { usesFence && (fence == true || replicas > 0) }
+}
+
+extension Topology {
+    /// Whether the members' definitions mount the fence.
+    var mountsFence: Bool {
+        desired.postgres.requiresFence || desired.postgres.usesFence && !hasUnfencedMember
+    }
 }
 
 extension Draft {

@@ -4,7 +4,7 @@ extension Look {
 
     /// The check of `verify` for the fence, where the observation decides it. Otherwise `fenceTrials` has the check.
     var fenceCheck: Promise? {
-        guard topology.desired.postgres.usesFence, fenceTrials.isEmpty else { return nil }
+        guard topology.desired.postgres.requiresFence, fenceTrials.isEmpty else { return nil }
         let containers = topology.members.map { ($0.name, observed.container($0.address)) }
         let lacking = containers.filter { $0.1?.mounts.hasFence == false }.map(\.0.rawValue)
         if !lacking.isEmpty {
@@ -26,7 +26,7 @@ extension Look {
 
     /// Asks the leader's fence whether Patroni has armed it, once every member has a fence.
     var fenceTrials: [Trial: Question<Promise>] {
-        guard topology.desired.postgres.usesFence, !health.isPaused, let leader = health.leader,
+        guard topology.desired.postgres.requiresFence, !health.isPaused, let leader = health.leader,
             let place = membersThatRun[leader],
             topology.members.allSatisfy({ observed.container($0.address)?.mounts.hasFence == true })
         else { return [:] }

@@ -4,6 +4,8 @@ This is a runit service in the member's container. It takes the place of a watch
 after each renewal of its lock, and writes `V` when it no longer needs to be watched. An overloaded Patroni can be late
 with that write although it still holds the lock, so the fence also asks etcd how long the lock lasts.
 
+The fence is idle while etcd has never listed another member, because no member could be promoted.
+
 With the argument `check`, the program only prints whether the fence works.
 
 The oldest Spilo images have Python 3.6, which is why some annotations are in quotes.
@@ -32,8 +34,11 @@ MARGIN = 3
 # How much of that margin PostgreSQL has to send its last WAL.
 LAST_WAL = 1
 TICK = 0.25
-# Patroni's default for ttl, and the smallest value that it uses.
+# Patroni's default for each setting, and the smallest value that it uses.
 DEFAULT_TTL, MINIMUM_TTL = 30, 20
+DEFAULT_RETRY_TIMEOUT, MINIMUM_RETRY_TIMEOUT = 10, 3
+# No timing makes the fence ask etcd sooner than this after Patroni's last signal.
+QUIET = 6
 
 
 class Postmaster(NamedTuple):
@@ -86,12 +91,23 @@ def dynamic_configuration() -> "dict[str, Any]":
     return settings if isinstance(settings, dict) else {}
 
 
-def timeout() -> int:
+def setting(name: str, default: int, minimum: int) -> int:
     try:
-        ttl = int(dynamic_configuration().get("ttl", DEFAULT_TTL))
+        return max(int(dynamic_configuration().get(name, default)), minimum)
     except (TypeError, ValueError):
-        ttl = DEFAULT_TTL
-    return max(ttl, MINIMUM_TTL) - MARGIN
+        return default
+
+
+def timeout() -> float:
+    """How long PostgreSQL may run after Patroni's last signal.
+
+    Between the renewal and the signal, Patroni writes its status to etcd. If the leader is cut off at that moment, the
+    write hangs for a third of retry_timeout, and the lock is that much older than the signal.
+    """
+    ttl = setting("ttl", DEFAULT_TTL, MINIMUM_TTL)
+    # Patroni lowers a retry_timeout that does not fit twice into ttl.
+    retry_timeout = min(setting("retry_timeout", DEFAULT_RETRY_TIMEOUT, MINIMUM_RETRY_TIMEOUT), (ttl - 1) // 2)
+    return ttl - retry_timeout / 3 - MARGIN
 
 
 def exemption(watched: Optional[Postmaster]) -> Optional[str]:
@@ -156,18 +172,26 @@ class Etcd:
         return json.loads(self.connection.getresponse().read(1 << 20))
 
 
-class LeaderLock:
-    """Until when etcd has confirmed that this member holds the leader lock. It only reads, and never blocks its caller."""
+def encoded_key(settings: "dict[str, Any]", name: str) -> str:
+    """One of the cluster's keys, as etcd's gateway expects it."""
+    scope = settings.get("scope") or settings["postgresql"]["scope"]
+    parts = filter(None, f"{settings.get('namespace', 'service')}/{scope}".split("/"))
+    return base64.b64encode("/".join(["", *parts, name]).encode()).decode()
+
+
+class EtcdQuestion:
+    """A repeated question to every etcd member. It only reads, and never blocks its caller."""
+
+    interval = 2
 
     def __init__(self) -> None:
         self.yaml = importlib.import_module("yaml")
-        self.held_until = 0.0
         self.asked = 0.0
         self.requests: "dict[str, threading.Thread]" = {}
 
     def refresh(self, now: float) -> None:
         """Asks each etcd member that has no request in progress. Without an answer, nothing changes."""
-        if now - self.asked < 2:
+        if now - self.asked < self.interval:
             return
         self.asked = now
         with contextlib.suppress(Exception):
@@ -181,15 +205,52 @@ class LeaderLock:
 
     def ask(self, host: str, settings: "dict[str, Any]", now: float) -> None:
         with contextlib.suppress(Exception):
-            name, scope = (settings.get(key) or settings["postgresql"][key] for key in ("name", "scope"))
-            parts = f"{settings.get('namespace', 'service')}/{scope}/leader".split("/")
-            key = "/" + "/".join(filter(None, parts))
             etcd = Etcd(host, settings["etcd3"])
             with contextlib.closing(etcd.connection):
-                leader = etcd.ask("kv/range", key=base64.b64encode(key.encode()).decode())["kvs"][0]
-                if base64.b64decode(leader["value"]).decode() == str(name):
-                    # Counting from before the request can only make the result too early.
-                    self.held_until = max(self.held_until, now + int(etcd.ask("lease/timetolive", ID=leader["lease"])["TTL"]))
+                self.read(etcd, settings, now)
+
+    def read(self, etcd: Etcd, settings: "dict[str, Any]", now: float) -> None:
+        raise NotImplementedError
+
+
+class LeaderLock(EtcdQuestion):
+    """Until when etcd has confirmed that this member holds the leader lock."""
+
+    held_until = 0.0
+
+    def read(self, etcd: Etcd, settings: "dict[str, Any]", now: float) -> None:
+        leader = etcd.ask("kv/range", key=encoded_key(settings, "leader"))["kvs"][0]
+        if base64.b64decode(leader["value"]).decode() == str(settings.get("name") or settings["postgresql"]["name"]):
+            # Counting from before the request can only make the result too early.
+            self.held_until = max(self.held_until, now + int(etcd.ask("lease/timetolive", ID=leader["lease"])["TTL"]))
+
+
+class OtherMembers(EtcdQuestion):
+    """Whether etcd has ever listed another member.
+
+    A file beside the data directory remembers that, because a member that is down loses its key and can still return.
+    """
+
+    interval = 5
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.record = os.path.dirname(DATA) + "/fence-active"
+        self.were_seen = os.path.exists(self.record)
+        self.was_answered = False
+
+    def are_ruled_out(self) -> bool:
+        return self.was_answered and not self.were_seen
+
+    def read(self, etcd: Etcd, settings: "dict[str, Any]", now: float) -> None:
+        # `0` is the character after `/`.
+        answer = etcd.ask("kv/range", key=encoded_key(settings, "members/"), range_end=encoded_key(settings, "members0"), keys_only=True)
+        own = encoded_key(settings, f"members/{settings.get('name') or settings['postgresql']['name']}")
+        keys = {entry["key"] for entry in answer["kvs"]}
+        if keys != {own}:
+            self.were_seen = True
+            os.close(os.open(self.record, os.O_WRONLY | os.O_CREAT | os.O_NOFOLLOW, 0o600))
+        self.was_answered = True
 
 
 class Fence:
@@ -203,6 +264,7 @@ class Fence:
         self.renewed: Optional[float] = None
         self.watched: Optional[Postmaster] = None
         self.lock = LeaderLock()
+        self.others = OtherMembers()
 
     def last_signal(self) -> bytes:
         """The last byte that Patroni has written since the previous call. Patroni neither appends nor truncates."""
@@ -217,7 +279,10 @@ class Fence:
         last = self.last_signal()
         if last:
             self.renewed, self.watched = (None if last == b"V" else now), postmaster()
-        if self.renewed is None or now - self.renewed < (MINIMUM_TTL - MARGIN) / 2:
+        if not self.others.were_seen:
+            self.others.refresh(now)
+        # An idle fence stays armed, so that it acts as soon as another member appears.
+        if self.renewed is None or now - self.renewed < QUIET or self.others.are_ruled_out():
             return
         limit = timeout()
         if now - self.renewed >= limit / 2:

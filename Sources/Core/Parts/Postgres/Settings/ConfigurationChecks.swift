@@ -82,14 +82,22 @@ extension Checks {
         guard let ttl = seconds("ttl"), let wait = seconds("loop_wait"),
             let retry = seconds("retry_timeout"),
             [ttl, wait, retry].allSatisfy({ (0...1_000_000).contains($0) }),
-            wait + 2 * retry > ttl,
             let place = ["ttl", "retry_timeout", "loop_wait"].first(where: { view[$0].isPresent })
         else { return }
-        error(
-            view[place].mark,
-            "\(path) has ttl \(ttl), loop_wait \(wait) and retry_timeout \(retry)",
-            expected: "loop_wait + 2 × retry_timeout to be at most ttl",
-            hint: "set ttl: \(wait + 2 * retry)")
+        if wait + 2 * retry > ttl {
+            error(
+                view[place].mark,
+                "\(path) has ttl \(ttl), loop_wait \(wait) and retry_timeout \(retry)",
+                expected: "loop_wait + 2 × retry_timeout to be at most ttl",
+                hint: "set ttl: \(max(wait, retry) + 2 * retry)")
+        } else if 3 * retry > ttl {
+            // Patroni's demotion of a leader that is cut off takes up to 2.7 times retry_timeout.
+            warn(
+                view[place].mark,
+                "\(path) has ttl \(ttl), which is less than three times retry_timeout \(retry),"
+                    + " so the leader lock can expire before Patroni has demoted a leader that is cut off",
+                hint: "set ttl: \(3 * retry), or retry_timeout: \(ttl / 3)")
+        }
     }
 
     /// Times that win over those of `rollout.recovery`, and do not fit it.

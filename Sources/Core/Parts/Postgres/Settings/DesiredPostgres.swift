@@ -31,7 +31,7 @@ package struct Postgres: Hashable, Sendable {
     package var spiloConfiguration: JSONValue = .object([:])
     /// Patroni's tags for every member.
     package var tags: [String: JSONValue] = [:]
-    /// Whether all members have the `Fence`; `nil`: they do if the cluster has replicas.
+    /// Whether all members have the `Fence`; `nil`: they do, unless adding it would be an outage.
     package var fence: Bool?
     /// Delete the volume of a member that is removed (a data-loss hazard).
     package var deleteVolumes = false

@@ -63,8 +63,8 @@ extension ManifestDraft {
     private func fence(of places: [Place]) -> ManifestTree.Field? {
         let own = places.filter { $0.container.managedBy != nil }
         let hasFence = own.contains { $0.container.mounts.hasFence }
-        guard !own.isEmpty, hasFence != (places.count > 1) else { return nil }
-        return .init(key: "fence", value: .literal("\(hasFence)"))
+        guard !own.isEmpty, !hasFence, places.count > 1 else { return nil }
+        return .init(key: "fence", value: .literal("false"))
     }
 
     /// Without `ALLOW_NOSSL`, Spilo requires TLS. Matriarch sets that variable unless the manifest declares it.

@@ -90,7 +90,7 @@ extension ManifestShape {
             Key(
                 "fence", .boolean,
                 "Stop a leader whose Patroni hangs or has crashed, before a replica is promoted."
-                    + " Default: true if the cluster has replicas."),
+                    + " Default: true."),
             Key(
                 "deleteVolumes", .boolean,
                 "Delete a member's data when the member is removed. Default: false, which keeps"

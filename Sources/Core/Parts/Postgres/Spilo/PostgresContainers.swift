@@ -45,7 +45,7 @@ extension ContainerBuilder {
                     source: .volume(FixedAtCreation.logVolume(service)),
                     target: Spilo.paths.walVolume))
         }
-        if postgres.usesFence || topology.keepsFence { data.append(Fence.mount) }
+        if topology.mountsFence { data.append(Fence.mount) }
         return ContainerSpec(
             service: service, node: member.node, role: .postgres(member.name), image: image,
             hostname: member.name.rawValue, environment: environment,

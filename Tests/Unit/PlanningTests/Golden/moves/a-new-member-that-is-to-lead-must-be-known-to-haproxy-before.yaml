@@ -4,7 +4,7 @@ manifest:
     members: { postgres-1: null, postgres-2: { node: node-2, ports: { postgres: 6432, patroni: 9008 } } }
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
-  [] -> #2 write:node-2, compose.yaml (differs) → as declared; env/postgres-2.env (not there) → written
+  [] -> #2 write:node-2, compose.yaml (differs) → as declared; env/postgres-2.env (not there) → written; fence/run (not there) → written
   [] -> #3 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p2, ghcr.io/zalando/spilo-17:4.0-p2 is not on node-2
   [1,2,3] -> #4 add:postgres-2, postgres-2 does not exist
   [4] -> #5 reload:haproxy@node-1, haproxy/haproxy.cfg (differs) → as declared; haproxy.cfg adds postgres-2; postgres-1 is still at 10.0.0.11:5432
@@ -24,7 +24,7 @@ manifest: { haproxy: { image: "haproxy:3.1" } }
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
   [] -> #2 pull:node-1:haproxy:3.1, haproxy:3.1 is not on node-1
-  [] -> #3 write:node-2, compose.yaml (differs) → as declared; env/postgres-2.env (not there) → written
+  [] -> #3 write:node-2, compose.yaml (differs) → as declared; env/postgres-2.env (not there) → written; fence/run (not there) → written
   [] -> #4 pull:node-2:ghcr.io/zalando/spilo-17:4.0-p2, ghcr.io/zalando/spilo-17:4.0-p2 is not on node-2
   [] -> #5 pull:node-2:haproxy:3.1, haproxy:3.1 is not on node-2
   [] -> #6 write:node-3, compose.yaml (differs) → as declared
