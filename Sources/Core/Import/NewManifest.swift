@@ -102,6 +102,7 @@ struct NewDraft {
         }
         findAddresses()
         checkLateAddresses()
+        checkHandover()
         if !features.zones.isEmpty, features.zones.count != nodes.count {
             problems.append(
                 "--zones names \(plural(features.zones.count, "zone")) for \(plural(nodes.count, "server")). Name one zone for each server, in the same order"
@@ -156,6 +157,15 @@ struct NewDraft {
         if let free = seen.freeSpace, free < .mebibytes(10 * 1024) {
             notes.append("\(node.address) has only \(free.rounded) of free disk space for Docker")
         }
+    }
+
+    private mutating func checkHandover() {
+        let lacking = nodes.filter { sight.facts[$0.name]?.lacksHandover == true }
+        guard nodes.count > 1, !lacking.isEmpty, !needsPreparation else { return }
+        needsPreparation = true
+        notes.append(
+            "a reboot of \(lacking.map(\.address).abridged) does not hand the leader role over first."
+                + " To change that, run matriarch prepare")
     }
 
     private mutating func checkLateAddresses() {

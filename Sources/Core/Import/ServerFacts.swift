@@ -25,6 +25,9 @@ package struct ServerFacts: Equatable, Sendable {
     /// Those of `ipv4` and `ipv6` in which ports can be bound before their address exists. See `LateAddresses`.
     var earlyBindingFamilies: Set<String> = []
 
+    /// Whether the server has systemd, and no unit that hands the leader role over before a shutdown.
+    var lacksHandover = false
+
     package init() {}
 
     /// A look that changes nothing.
@@ -37,6 +40,8 @@ package struct ServerFacts: Equatable, Sendable {
         [ "$(id -u)" = 0 ] || echo unprivileged
         \(LateAddresses.test)
         for family in ipv4 ipv6; do ! binds_early $family || echo "early $family"; done
+        [ ! -d /run/systemd/system ] || [ -e /etc/systemd/system/multi-user.target.wants/matriarch-handover.service ] ||
+          echo no-handover
         if [ "$(lsblk -dno ROTA -e 1,7,11 2> /dev/null | sort -u | tr -d ' ')" = 1 ]; then
           grep -qw hypervisor /proc/cpuinfo || systemd-detect-virt -q 2> /dev/null || echo spinning
         fi
@@ -72,6 +77,7 @@ package struct ServerFacts: Equatable, Sendable {
                         device: words[1]))
             case ("unprivileged", 1): isUnprivileged = true
             case ("early", 2): earlyBindingFamilies.insert(words[1])
+            case ("no-handover", 1): lacksHandover = true
             case ("spinning", 1): hasOnlySpinningDisks = true
             case ("port", 2): if let port = UInt16(words[1], radix: 16) { ports.insert(port) }
             case ("program", 2) where !programs.contains(words[1]): programs.append(words[1])

@@ -35,15 +35,17 @@ extension ProblemCode {
             """)
 
     static let checkReboot = Self(
-        "check-reboot", "Containers start after a reboot, even if an address appears late",
+        "check-reboot", "Servers are ready for a reboot",
         cause: """
             Containers publish their ports on the server's private address. At boot, an address from DHCP or a VPN \
             can appear after docker has started. Docker then fails to start the containers, and does not try again. \
             The check fails unless the kernel setting `ip_nonlocal_bind` is enabled now and in a file in \
-            /etc/sysctl.d.
+            /etc/sysctl.d. In a cluster with several servers, it also fails if a server has systemd and \
+            `matriarch-handover.service` is not enabled. A reboot is then no better than a power cut for clients.
             """,
         remedy: """
-            Run `matriarch prepare`, which restarts nothing. To change only this setting, on any system, run as root \
+            Run `matriarch prepare`, which restarts nothing. docs/operations.md shows how to install the unit \
+            manually. To change only the kernel setting, on any system, run as root \
             (with `ipv6` for an IPv6 address):
 
                 echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/90-nonlocal-bind.conf

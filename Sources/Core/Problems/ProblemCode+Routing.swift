@@ -116,7 +116,7 @@ extension ProblemCode {
     static let systemdMissing = Self(
         "systemd-missing", "A server does not run systemd",
         cause: """
-            Without systemd, `matriarch prepare` cannot enable docker at boot, time synchronization or automatic \
+            Without systemd, `matriarch prepare` cannot enable docker at boot, the handover before a shutdown, time synchronization or automatic \
             security updates. It skips these steps.
             """,
         remedy: """

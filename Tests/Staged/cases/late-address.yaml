@@ -3,14 +3,14 @@ right: verify fails on servers that cannot publish ports before their address ex
 cluster.yaml: {}
 world: { applied: cluster.yaml, docker: { late: true } }
 run: matriarch verify cluster.yaml
-has: ['no +containers start after a reboot', 'net.ipv4.ip_nonlocal_bind', matriarch prepare]
+has: ['no +servers are ready for a reboot', 'net.ipv4.ip_nonlocal_bind', matriarch prepare]
 exit: 1
 ---
 right: "Control: prepared servers pass."
 cluster.yaml: {}
 world: { applied: cluster.yaml }
 run: matriarch verify cluster.yaml
-has: 'ok +containers start after a reboot'
+has: 'ok +servers are ready for a reboot'
 ---
 right: init sends the user to prepare, although the servers have docker.
 world:

@@ -35,6 +35,19 @@ struct SetupTests {
                 """)
     }
 
+    @Test("verify must name a server whose shutdown would not hand the leader role over")
+    func handover() throws {
+        let look = try converged().look()
+        var facts = look.observed.nodes.mapValues { _ in
+            Reading.known(ServerFacts(output: Array("early ipv4\n".utf8)))
+        }
+        #expect(look.rebootCheck(facts)?.verdict == .holds)
+        facts["node-2"] = .known(ServerFacts(output: Array("early ipv4\nno-handover\n".utf8)))
+        let check = try #require(look.rebootCheck(facts))
+        #expect(check.verdict == .broken)
+        #expect(check.measured == "matriarch-handover.service is not enabled on node-2")
+    }
+
     /// It was called "updates: turn on on node-1".
     @Test("a step that turns something on must not double that word")
     func doubledWord() {

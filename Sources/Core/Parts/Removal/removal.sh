@@ -8,6 +8,7 @@
 compose_label='{{.Label "com.docker.compose.project"}}'
 setup_files='/etc/sysctl.d/60-matriarch.conf /etc/sysctl.d/60-matriarch-network.conf
 /etc/systemd/journald.conf.d/matriarch.conf
+/etc/systemd/system/matriarch-handover.service /usr/local/sbin/matriarch-handover
 /etc/apt/apt.conf.d/60matriarch /etc/needrestart/conf.d/matriarch.conf'
 
 is_signed() { [ -f "$1" ] && head -c 400 -- "$1" | grep -q "$signature"; }
@@ -95,6 +96,12 @@ is_pristine() {
 remove_setup() {
     for name; do
         case $name in
+            /*.service)
+                is_signed "$name" || continue
+                systemctl disable --quiet --now "${name##*/}"
+                rm -- "$name"
+                systemctl daemon-reload
+                ;;
             /*) if is_signed "$name"; then rm -- "$name"; fi ;;
             *)
                 if is_pristine "$name"; then userdel --remove "$name"; fi

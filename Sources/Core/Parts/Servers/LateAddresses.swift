@@ -28,29 +28,4 @@ extension Look {
         return Set(ports.filter { !$0.isOnEveryAddress }.compactMap(\.hostAddress))
             .filter { $0.isAddressLiteral && !$0.isLoopback }.sorted()
     }
-
-    /// The check of `verify`; `nil` if no container depends on a particular address.
-    package func rebootCheck(_ facts: [NodeName: Reading<ServerFacts>]) -> Promise? {
-        let name = "containers start after a reboot, even if an address appears late"
-        let nodes = topology.desired.nodes.map(\.name).filter {
-            !publishedAddresses(on: $0).isEmpty
-        }
-        guard !nodes.isEmpty else { return nil }
-        func missing(on node: NodeName) -> [String] {
-            publishedAddresses(on: node).compactMap {
-                facts[node]?.value?.missingSetting(forLate: $0)
-            }
-        }
-        let exposed = nodes.filter { !missing(on: $0).isEmpty }
-        if let setting = exposed.first.flatMap({ missing(on: $0).first }) {
-            return Promise(
-                code: .checkReboot, name, .broken,
-                "\(setting) is not permanently enabled on \(exposed.map(\.rawValue).abridged)",
-                remedy: "run matriarch prepare, or see matriarch explain check-reboot")
-        }
-        if let unknown = nodes.first(where: { facts[$0]?.value == nil }) {
-            return Promise(code: .checkReboot, name, .unknown, "\(unknown) could not be checked")
-        }
-        return Promise(code: .checkReboot, name, .holds, "ip_nonlocal_bind is enabled")
-    }
 }

@@ -35,6 +35,9 @@ package struct ServerSetup: Hashable, Sendable {
                 name: "boot", act: "start docker",
                 cause: "containers would not come back after a reboot"),
             Need(
+                name: "handover", act: "install",
+                cause: "a reboot would pause writes until the leader lock has expired"),
+            Need(
                 name: "late-address", act: "allow",
                 cause: "containers would stay down if an address appears after docker has started"),
             Need(
@@ -80,6 +83,7 @@ package struct ServerSetup: Hashable, Sendable {
         """
         keys=\(ShellWord.quoted(keys.map(\.line).joined(separator: "\n")))
         looking=\(ShellWord.quoted(lookingKeys.map(\.line).joined(separator: "\n")))
+        handover=\(ShellWord.quoted(String(decoding: PackageResources.handover_sh.dropLast(), as: UTF8.self)))
         \(LateAddresses.test)
         \(String(decoding: PackageResources.server_setup_sh, as: UTF8.self))
 

@@ -58,7 +58,8 @@ struct SetupStage: Stage {
         } else if lacks.contains("systemd") {
             draft.advise(
                 code: .systemdMissing,
-                "\(node) does not run systemd. Make sure that docker starts at boot, that the"
+                "\(node) does not run systemd. Make sure that docker starts at boot, that a"
+                    + " shutdown hands the leader role over, that the"
                     + " clock is synchronized, and that security updates are installed")
         }
         return lacks.isDisjoint(with: ["debian", "root", "unconfined"])

@@ -119,6 +119,35 @@ make_live_restore() {
 has_boot() { ! has_systemd || { systemctl is-enabled docker && systemctl is-active docker; }; }
 make_boot() { systemctl enable -q --now docker; }
 
+# Units stop in the reverse of their order, so this one stops before docker, the network, a VPN and everything else that
+# multi-user.target has started. It does not depend on docker, whose restart therefore does not stop it.
+handover_file=/usr/local/sbin/matriarch-handover
+handover_unit="[Unit]
+Description=Hand over PostgreSQL's leader role before a shutdown
+After=multi-user.target docker.service network-online.target
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/true
+ExecStop=/bin/sh $handover_file
+TimeoutStopSec=6min
+
+[Install]
+WantedBy=multi-user.target"
+has_handover() {
+    ! has_systemd || {
+        holds $handover_file "$handover" && holds /etc/systemd/system/matriarch-handover.service "$handover_unit" &&
+            systemctl is-enabled matriarch-handover && systemctl is-active matriarch-handover
+    }
+}
+make_handover() {
+    put $handover_file "$handover"
+    put /etc/systemd/system/matriarch-handover.service "$handover_unit"
+    systemctl daemon-reload
+    systemctl enable -q --now matriarch-handover
+}
+
 # LateAddresses.swift has the reason, and the function binds_early. A kernel without IPv6 ignores the second line.
 binding='net.ipv4.ip_nonlocal_bind = 1
 -net.ipv6.ip_nonlocal_bind = 1'
