@@ -6,8 +6,8 @@ import sys
 import unittest
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "Lab"))
-from fault_drill import manifest, schedule  # noqa: E402
-from fault_drill.judge import Row, judge, judge_restore, longest_pause  # noqa: E402
+from fault_drill import manifest, schedule, summary  # noqa: E402
+from fault_drill.judge import Row, judge, judge_counter, judge_restore, longest_client_pause, longest_pause  # noqa: E402
 
 
 def term(member, timeline, first, last):
@@ -62,6 +62,38 @@ class JudgeTests(unittest.TestCase):
         self.assertAlmostEqual(longest_pause(rows, 5, 50), 31)
         self.assertAlmostEqual(longest_pause(rows, 5, 100), 50.9)
 
+    def test_one_stalled_client_counts_unless_it_is_left_out(self):
+        rows = term("a", 1, 0, 50) + term("ab", 1, 0, 9) + term("ab", 1, 30, 50)
+        self.assertAlmostEqual(longest_client_pause(rows, ["a", "ab"], 5, 50), 21)
+        self.assertAlmostEqual(longest_client_pause(rows, ["a"], 5, 50), 1)
+
+
+class CounterTests(unittest.TestCase):
+    @staticmethod
+    def updates(*values):
+        return [Row(str(value), 0, 1, "a", 1) for value in values]
+
+    def test_commits_in_doubt_may_count_or_not(self):
+        for stored in 5, 6:
+            self.assertEqual(judge_counter(self.updates(3, 5), self.updates(1, 2), stored, 6), [])
+
+    def test_a_lost_commit_fails_even_after_later_commits_have_caught_up(self):
+        self.assertEqual(judge_counter(self.updates(1, 2, 3), [], 2, 3), ["the shared row has 2, although 3 was confirmed"])
+        self.assertEqual(judge_counter(self.updates(2, 3, 3, 4), self.updates(1, 2), 4, 6), ["2 values of the shared row were confirmed twice"])
+
+    def test_an_update_without_a_commit_and_an_unreadable_row_fail(self):
+        self.assertEqual(judge_counter(self.updates(1), [], 2, 1), ["the shared row has 2 after only 1 commits"])
+        self.assertEqual(judge_counter([], [], None, 0), ["the shared row could not be read back"])
+
+
+class SummaryTests(unittest.TestCase):
+    def test_each_kind_has_its_times_and_its_target(self):
+        reboot, orphan = (schedule.rounds(1, 1, [name])[0] for name in ("reboot", "orphaned-lock"))
+        measured = [summary.Measurement(reboot, pause, 4) for pause in (3, 9, 2)] + [summary.Measurement(orphan, 0.3, 18)]
+        self.assertEqual([[cell.strip() for cell in line.split("|")[1:-1]] for line in summary.summary(measured)[2:]], [
+            ["orphaned-lock", "1", "0.3 s", "0.3 s", "0.3 s", "18.0 s", "row: 20 s"],
+            ["reboot", "3", "2.0 s", "3.0 s", "9.0 s", "4.0 s", "pause: 5 s"]])
+
 
 class ScheduleTests(unittest.TestCase):
     def test_a_seed_always_begins_with_the_same_rounds(self):
@@ -72,7 +104,19 @@ class ScheduleTests(unittest.TestCase):
         for seed in range(50):
             rounds = schedule.rounds(seed, len(schedule.FAULTS), schedule.FAULTS)
             self.assertEqual({step.fault for step in rounds}, set(schedule.FAULTS))
-            self.assertEqual(rounds[0], schedule.Round(manifest.RELOAD, rounds[0].fault, None, None))
+            self.assertEqual((rounds[0].change, rounds[0].victim, rounds[0].seconds), (manifest.RELOAD, schedule.Victim.LEADER, None))
+
+    def test_a_fault_with_a_target_always_has_the_same_victim_and_duration(self):
+        for name, fault in schedule.FAULTS.items():
+            if fault.target:
+                self.assertEqual({(step.kind, step.victim, step.seconds, step.change) for step in schedule.rounds(3, 30, [name], False)},
+                                 {(name, fault.victim, fault.seconds, None)})
+
+    def test_the_lab_has_the_commands_of_every_fault(self):
+        commands = (pathlib.Path(schedule.__file__).parents[1] / "lib/faults.sh").read_text()
+        for fault in schedule.FAULTS.values():
+            self.assertIn(f" {fault.start}) ", commands)
+            self.assertIn(f" {fault.end}) ", commands)
 
     def test_only_the_selected_faults_occur(self):
         self.assertEqual({step.fault for step in schedule.rounds(1, 9, ["partition"])}, {"partition"})
@@ -83,9 +127,9 @@ class ManifestTests(unittest.TestCase):
         text = manifest.changed(manifest.changed("haproxy:\n  image: haproxy\n", manifest.RELOAD), manifest.RELOAD)
         self.assertEqual(text, "haproxy:\n  maxConnections: 2502  # fault drill, edit 2\n  image: haproxy\n")
 
-    def test_asynchronous_deletes_only_that_key(self):
+    def test_asynchronous_replaces_only_that_key(self):
         for key in ("", "  synchronous: true\n", "  synchronous:\n    mode: quorum\n"):
-            self.assertEqual(manifest.asynchronous(f"postgres:\n{key}  replicas: 2\n"), "postgres:\n  replicas: 2\n")
+            self.assertEqual(manifest.asynchronous(f"postgres:\n{key}  replicas: 2\n"), "postgres:\n  synchronous: false\n  replicas: 2\n")
 
 
 class RestoreVerdictTests(unittest.TestCase):

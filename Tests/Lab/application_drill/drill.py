@@ -113,7 +113,7 @@ class Drill:
             raise Failure("Patroni chose no synchronous standby")
 
     def has_synchronous_standby(self):
-        return not self.cluster.problems() and any(member["role"] == "sync standby" for member in self.cluster.members)
+        return not self.cluster.problems() and bool(self.cluster.standbys())
 
     def cut_power(self, of_leader):
         print(f"== a power cut of {'the leader' if of_leader else 'a replica'}")

@@ -103,6 +103,23 @@ class Cluster:
         candidates = [member for member in self.members if (member["role"] == "leader") == (replica is None)]
         return candidates[replica or 0]
 
+    def standbys(self):
+        """The replicas that confirm commits, as `status` last listed them."""
+        return [member for member in self.members if member["role"] in ("sync standby", "quorum standby")]
+
+    def await_standby(self):
+        """After a leader change, Patroni chooses its synchronous standbys in one of its next cycles."""
+        if "synchronous: false" in self.manifest.read_text():
+            return
+        if not wait_for(lambda: self.standbys() or not self.problems() and self.standbys(), 60, interval=2):
+            raise Failure("Patroni chose no synchronous standby")
+
+    def start_switchover(self, successor):
+        """Asks Patroni directly, because `matriarch switchover` returns only once all replicas follow the new leader."""
+        leader = self.victim(None)
+        run(LAB / "lab", "ssh", leader["node"],
+            f"docker exec -d shop-{leader['name']}-1 patronictl switchover --force --leader {leader['name']} --candidate {successor['name']}")
+
     def member_at(self, address):
         """The member whose container has the address."""
         return self.names.get(address.rsplit(".", 2)[0], address)

@@ -1,5 +1,6 @@
 """Runs the rounds, and prints a table row for each fault."""
 
+import contextlib
 import datetime
 import time
 
@@ -7,6 +8,8 @@ from . import judge, schedule
 from .clients import Clients
 from .cluster import WORK, Cluster, Failure, wait_for
 from .false_alarms import FalseAlarms
+from .schedule import Victim
+from .summary import Measurement, summary, table_head, table_row
 
 # All in seconds. The limits are generous, because a busy machine can be four times slower.
 FAILOVER_LIMIT, HEALING_LIMIT = 120, 300
@@ -14,12 +17,8 @@ FAILOVER_LIMIT, HEALING_LIMIT = 120, 300
 AFTER_FAILOVER = 15
 # The estimate for a round until one has taken longer.
 ROUND_ESTIMATE = 120
-COLUMNS = {"#": 2, "Apply before": 14, "Fault": 15, "Victim": 25, "Lasted": 6, "Confirmed": 9, "Lost": 4,
-           "Two writers": 11, "No writes": 9, "Stalled clients": 15, "Healed in": 9, "Verdict": 7}
-
-
-def print_row(*cells):
-    print("|", " | ".join(str(cell).ljust(width) for cell, width in zip(cells, COLUMNS.values(), strict=True)), "|")
+COLUMNS = {"#": 2, "Apply before": 14, "Fault": 20, "Victim": 27, "Lasted": 6, "Confirmed": 9, "Lost": 4, "Two writers": 11,
+           "No writes": 9, "Pause": 7, "Row blocked": 11, "Stalled clients": 15, "Healed in": 9, "Verdict": 7}
 
 
 class Drill:
@@ -28,7 +27,8 @@ class Drill:
         self.cluster = Cluster()
         self.clients = None
         # The rows that the next verdict covers begin at this index of the record.
-        self.judged = 0
+        self.judged = self.judged_updates = 0
+        self.measurements = []
         # Judged rows that existed at the last verdict. A lost row is reported only once.
         self.surviving = []
         self.failures = []
@@ -50,6 +50,8 @@ class Drill:
             if self.clients:
                 self.clients.stop()
                 self.clients.save(WORK / "record.jsonl")
+        if self.measurements:
+            print("== each kind of fault", *summary(self.measurements), sep="\n")
         print(*(f"FAILED: {failure}" for failure in self.failures) if self.failures else ["All passed."], sep="\n")
         return not self.failures
 
@@ -74,8 +76,7 @@ class Drill:
         self.failures += self.judge([])[1].failures
 
     def perform_all(self, rounds):
-        print_row(*COLUMNS)
-        print_row(*("-" * width for width in COLUMNS.values()))
+        print(*table_head(COLUMNS), sep="\n")
         estimate = ROUND_ESTIMATE
         for number, step in enumerate(rounds, 1):
             began = time.time()
@@ -91,26 +92,43 @@ class Drill:
             self.perform(number, step)
             estimate = max(estimate, time.time() - began)
 
+    def choose_victim(self, step):
+        self.cluster.await_standby()
+        if step.victim == Victim.LEADER:
+            return self.cluster.victim(None)
+        standbys = self.cluster.standbys()
+        victim = standbys[step.replica % len(standbys)] if standbys and step.victim != Victim.REPLICA else self.cluster.victim(step.replica)
+        if step.victim == Victim.SUCCESSOR:
+            self.cluster.start_switchover(victim)
+            if not wait_for(lambda: any(client.last_row.member == victim["name"] for client in self.clients.all), FAILOVER_LIMIT, 0.01):
+                raise Failure(f"{victim['name']} confirmed no write after the switchover. Logs: {self.cluster.save_logs('switchover')}")
+        return victim
+
     def perform(self, number, step):
-        victim = self.cluster.victim(step.replica)
-        start, end = schedule.FAULTS[step.fault]
+        fault, victim = schedule.FAULTS[step.fault], self.choose_victim(step)
+        survivors = [client for client in self.clients.all if fault.spares_proxies or client.server != victim["node"]]
         began = time.time()
-        self.cluster.fault(start, victim["node"])
-        try:
-            failures = self.hold(step, victim)
-            ended = self.last_fault = time.time()
-            stalled = self.clients.stalled(since=ended - 5)
-        finally:
-            self.cluster.fault(end, victim["node"])
+        with contextlib.closing(self.clients.lock_shared_row(victim["node"])) if fault.orphans_lock else contextlib.nullcontext():
+            self.cluster.fault(fault.start, victim["node"])
+            try:
+                failures = self.hold(step, victim, survivors)
+                ended = self.last_fault = time.time()
+                stalled = self.clients.stalled(since=ended - 5)
+            finally:
+                self.cluster.fault(fault.end, victim["node"])
         problems = self.wait_until_healthy()
         healed = time.time()
         rows, verdict = self.judge(problems)
         failures += verdict.failures
-        print_row(number, step.change or "none", step.fault, f"{victim['name']} ({victim['role']})", f"{ended - began:.0f} s",
-                  len(rows), len(verdict.lost),
-                  f"{sum(overlap.seconds for overlap in verdict.overlaps):.1f} s" if verdict.overlaps else "never",
-                  f"{judge.longest_pause(rows, began, healed):.0f} s", f"{len(stalled)} of {len(self.clients.all)}",
-                  "never" if problems else f"{healed - ended:.0f} s", "FAILED" if failures else "passed")
+        measured = Measurement(step, judge.longest_client_pause(rows, [client.name for client in survivors], began, healed),
+                               judge.longest_pause(list(self.clients.updates), began, healed))
+        self.measurements.append(measured)
+        print(table_row(
+            COLUMNS, number, step.change or "none", step.fault, f"{victim['name']} ({victim['role']})", f"{ended - began:.0f} s",
+            len(rows), len(verdict.lost), f"{sum(overlap.seconds for overlap in verdict.overlaps):.1f} s" if verdict.overlaps else "never",
+            f"{judge.longest_pause(rows, began, healed):.1f} s", f"{measured.pause:.1f} s", f"{measured.blocked:.1f} s",
+            f"{len(stalled)} of {len(self.clients.all)}", "never" if problems else f"{healed - ended:.0f} s",
+            "FAILED" if failures else "passed"))
         if failures:
             self.failures.append(f"fault {number}: {'; '.join(failures)}. Logs: {self.cluster.save_logs(number)}")
         if problems:
@@ -119,7 +137,7 @@ class Drill:
     def compare_restores(self):
         """Restores the latest state and the end of the last fault, and compares both with the clients' record."""
         self.clients.stop()
-        if not wait_for(lambda: not any(client.is_alive() for client in self.clients.all), HEALING_LIMIT):
+        if not wait_for(lambda: not any(client.is_alive() for client in self.clients.all + self.clients.counters), HEALING_LIMIT):
             raise Failure("a client did not stop")
         # The clients may have stopped without another row since the last verdict.
         if self.clients.record[self.judged:]:
@@ -132,20 +150,35 @@ class Drill:
             print(f"== restore to {name}: {len(restored)} rows, {'FAILED' if failures else 'as the clients recorded'}")
             self.failures += [f"restore to {name}: {failure}" for failure in failures]
 
-    def hold(self, step, victim):
-        """Lets the fault last, and returns a failure if a failover was due but did not happen."""
+    def hold(self, step, victim, survivors):
+        """Lets the fault last, and returns a failure if the cluster did not overcome a fault that it has to."""
+        fault, since = schedule.FAULTS[step.fault], time.time()
         if step.seconds is not None:
             time.sleep(step.seconds)
-        elif wait_for(lambda: any(client.last_row.member != victim["name"] for client in self.clients.all), FAILOVER_LIMIT):
-            time.sleep(AFTER_FAILOVER)
-        else:
+        elif not wait_for(lambda: any(client.last_row.sent > since and client.last_row.member != victim["name"]
+                                      for client in self.clients.all), FAILOVER_LIMIT):
             return ["no other member confirmed a write while the fault lasted"]
-        return []
+        elif fault.spares_postgres:
+            time.sleep(AFTER_FAILOVER)
+        if fault.target is None:
+            return []
+        # The end of the fault must not be what ends a pause that is measured.
+        since = time.time()
+        if fault.orphans_lock:
+            counters = [client for client in self.clients.counters if client.server != victim["node"]]
+            is_free = wait_for(lambda: not self.clients.stalled(since, counters), FAILOVER_LIMIT)
+            return [] if is_free else ["the orphaned transaction kept its lock while the fault lasted"]
+        is_over = wait_for(lambda: not self.clients.stalled(since, survivors), FAILOVER_LIMIT)
+        return [] if is_over else ["a client whose proxy survived could not write while the fault lasted"]
 
     def judge(self, problems):
         # The record is copied first, so that every row in the copy was committed before the table is read.
-        rows = self.clients.record[self.judged:]
+        rows, updates = self.clients.record[self.judged:], self.clients.updates[self.judged_updates:]
         verdict = judge.judge(rows, self.surviving, self.clients.stored_keys(), problems)
+        counter = self.clients.stored_counter()
+        verdict.failures.extend(judge.judge_counter(updates, self.clients.updates[:self.judged_updates], counter,
+                                                    sum(client.commits_sent for client in self.clients.counters)))
+        self.judged_updates += len(updates)
         lost = set(verdict.lost)
         self.judged += len(rows)
         self.surviving = [row for row in self.surviving + rows if row not in lost]
@@ -159,8 +192,9 @@ class Drill:
             problems[:] = self.cluster.problems()
             if not problems:
                 since, leader = time.time(), self.cluster.victim(None)["name"]
-                wait_for(lambda: not self.clients.stalled(since), 3)
-                stalled = self.clients.stalled(since)
+                everybody = self.clients.all + self.clients.counters
+                wait_for(lambda: not self.clients.stalled(since, everybody), 3)
+                stalled = self.clients.stalled(since, everybody)
                 problems.extend(f"{client.name} cannot write ({client.last_error or 'no response'})" for client in stalled)
                 problems.extend(f"{client.name} writes to {client.last_row.member}, although {leader} is the leader"
                                 for client in self.clients.all if client not in stalled and client.last_row.member != leader)

@@ -53,6 +53,24 @@ def judge(rows: Sequence[Row], earlier: Iterable[Row], stored: Collection[str] |
     return Verdict(lost, found, failures + [f"the cluster did not heal: {problem}" for problem in problems])
 
 
+def judge_counter(updates: Iterable[Row], earlier: Iterable[Row], stored: int | None, commits_sent: int) -> list[str]:
+    """What is wrong with the shared row, to which each transaction adds 1. An update's key is the value that it wrote.
+
+    `stored` was read after these updates were confirmed, and `commits_sent` was counted after that. A lost commit shows
+    as a value that is too low, and later as a value that was confirmed twice.
+    """
+    if stored is None:
+        return ["the shared row could not be read back"]
+    values, known = [int(update.key) for update in updates], {int(update.key) for update in earlier}
+    repeated = len(values) - len(set(values) - known)
+    failures = [f"{repeated} values of the shared row were confirmed twice"] if repeated else []
+    if stored < max(values, default=0):
+        failures.append(f"the shared row has {stored}, although {max(values)} was confirmed")
+    if stored > commits_sent:
+        failures.append(f"the shared row has {stored} after only {commits_sent} commits")
+    return failures
+
+
 def judge_restore(confirmed: Iterable[Row], restored: Collection[str], target: float | None, stored: Collection[str]) -> list[str]:
     """What is wrong with the keys of a restore to a time, or to the latest state. `stored` has the leader's keys.
 
@@ -87,3 +105,8 @@ def longest_pause(rows: Iterable[Row], start: float, end: float) -> float:
     """The longest time between `start` and `end` in which no client got a confirmation."""
     times = [start, *sorted(row.confirmed for row in rows if start < row.confirmed < end), end]
     return max(later - sooner for sooner, later in itertools.pairwise(times))
+
+
+def longest_client_pause(rows: Sequence[Row], clients: Iterable[str], start: float, end: float) -> float:
+    """The longest time between `start` and `end` in which one of these clients got no confirmation."""
+    return max(longest_pause((row for row in rows if row.key.startswith(f"{name} ")), start, end) for name in clients)

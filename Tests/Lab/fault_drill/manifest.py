@@ -25,5 +25,8 @@ def changed(text: str, change: str) -> str:
 
 
 def asynchronous(text: str) -> str:
-    """The manifest without `synchronous:` and the lines that are nested in that key."""
-    return re.sub(r"(?m)^( +)synchronous:.*\n(\1 .*\n)*", "", text)
+    """The manifest with `synchronous: false`, in place of that key and the lines that are nested in it."""
+    text, count = re.subn(r"(?m)^postgres:\n", r"\g<0>  synchronous: false\n", re.sub(r"(?m)^( +)synchronous:.*\n(\1 .*\n)*", "", text))
+    if count != 1:
+        raise ValueError("the manifest has no line 'postgres:'")
+    return text

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # What can go wrong with servers, and its undoing. None of it waits for the effect to be noticed.
 
+# shellcheck disable=SC2016 # The members expand these variables.
 fault() {
     local what=${1:-} server=${2:-}
     case $what in
@@ -23,6 +24,14 @@ fault() {
         unhang-patroni) control_patroni "$server" cont ;;
         crash-patroni) control_patroni "$server" once kill ;;
         start-patroni) control_patroni "$server" up ;;
+        freeze-member) for_members "$server" pause ;;
+        thaw-member) for_members "$server" unpause ;;
+        freeze-postmaster) in_members "$server" 'kill -STOP "$(head -n 1 "$PGDATA/postmaster.pid")"' ;;
+        freeze-walreceiver) in_members "$server" 'pkill -STOP -f "^postgres: .*walreceiver"' ;;
+        thaw-postgres) in_members "$server" 'pkill -CONT -x postgres' ;;
+        hang-recovery) in_members "$server" "$(cat "$LAB/lib/recovery.sh"); hang" ;;
+        unhang-recovery) in_members "$server" "$(cat "$LAB/lib/recovery.sh"); unhang" ;;
+        shut-down) shut_down "$server" ;;
         close-postgres) close_postgres "$server" ;;
         open-postgres) open_postgres "$server" ;;
         full-disk) full_disk "$server" ;;
@@ -56,17 +65,40 @@ SH
     "$DOCKER" kill "$(container_of "$1")" >/dev/null
 }
 
-# control_patroni SERVER COMMAND… — gives runit's commands to the Patroni of each member on the server. runit signals
-# only Patroni, so PostgreSQL keeps running. After `once`, Patroni is not restarted, as after its fifth failure in Spilo.
-control_patroni() {
-    in_server "$1" env "COMMANDS=${*:2}" sh -es <<'SH' || die "could not signal Patroni on $1"
-members=$(docker ps -q | xargs -r docker inspect -f '{{.Id}} {{json .Config.Env}}' | grep '"PATRONIVERSION=' | cut -d ' ' -f 1)
-[ -n "$members" ] || { echo 'no member is running on this server' >&2; exit 1; }
-for member in $members; do
-    docker exec -u root "$member" sh -ec 'for command; do sv "$command" /etc/service/patroni; done' sv $COMMANDS
-done
+# These servers have no systemd, so this runs the script of matriarch-handover.service in the unit's place.
+shut_down() {
+    in_server "$1" sh -c "$(cat "$LAB/../../Sources/Core/Parts/Servers/handover.sh")" sh now </dev/null >&2 ||
+        die "the handover failed on $1"
+    cut_power "$1"
+}
+
+members_on() {
+    in_server "$1" sh -es <<'SH' | grep . || die "no member is running on $1"
+docker ps -q | xargs -r docker inspect -f '{{.Id}} {{json .Config.Env}}' | grep '"PATRONIVERSION=' | cut -d ' ' -f 1
 SH
 }
+
+# for_members SERVER VERB — runs `docker VERB` on each member of the server.
+for_members() {
+    local members member
+    members=$(members_on "$1") || exit
+    for member in $members; do
+        in_server "$1" docker "$2" "$member" </dev/null >/dev/null || die "could not $2 a member on $1"
+    done
+}
+
+# in_members SERVER SCRIPT — runs a script as root in each member of the server.
+in_members() {
+    local members member
+    members=$(members_on "$1") || exit
+    for member in $members; do
+        in_server "$1" docker exec -u root "$member" sh -ec "$2" </dev/null || die "the fault failed in a member on $1"
+    done
+}
+
+# control_patroni SERVER COMMAND… — gives runit's commands to the Patroni of each member on the server. runit signals
+# only Patroni, so PostgreSQL keeps running. After `once`, Patroni is not restarted, as after its fifth failure in Spilo.
+control_patroni() { in_members "$1" "for command in ${*:2}; do sv \$command /etc/service/patroni; done"; }
 
 # Both ways, and for what the server's containers publish as well: before any other rule on the way
 # in, after every other on the way out. The machine and the object storage are no peers, so SSH,
