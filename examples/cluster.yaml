@@ -243,6 +243,10 @@ postgres:
   # Optional; default: false. Deletes a member's data when the member is removed. Requires --accept data-loss.
   deleteVolumes: false
 
+  # Optional. Unlogged tables (DATABASE.SCHEMA.TABLE) and replication slots that a planned leader change may lose
+  # without --accept data-loss. * and ? are wildcards.
+  disposable: { tables: ["*.public.cache_*"], slots: [scratch] }
+
 # Optional. Base backups and continuous WAL archiving to object storage, for point-in-time recovery (PITR).
 # Enabling backups recreates the members one at a time and takes the first backup.
 backups:

@@ -13,6 +13,8 @@ struct Job: Sendable {
     /// A job with a hazard also needs confirmation.
     var hazards: Set<Hazard>
     var whileUnfinished: UnfinishedWork.Policy
+    /// What is observed in addition to the usual questions.
+    var needs: Set<ReadingNeed> = []
 }
 
 extension OperationRunner {
@@ -28,7 +30,7 @@ extension OperationRunner {
         describe: (Input) -> [String] = { _ in [] },
         work: @escaping @Sendable (Input, JobShell) async throws -> Output
     ) async throws -> Output? {
-        let look = try await observe()
+        let look = try await observe(asking: job.needs)
         let hazards = try hazards(of: job, in: look).union(furtherHazards(look))
         let input = try await prepare(look)
         if user.isDryRun || !hazards.isEmpty { user.report(.results(describe(input))) }
@@ -89,7 +91,7 @@ extension OperationRunner {
                 throw .lock(error)
             }
         } look: { () throws(Refusal) in
-            try await observe()
+            try await observe(asking: job.needs)
         } reached: {
             $0.reached
         }

@@ -45,8 +45,11 @@ package struct OperationRunner: Sendable {
     }
 
     /// Observes the cluster, and plans a goal without secrets.
-    package func observe(for goal: Goal = .manifest) async throws(Refusal) -> Look {
-        try await session.aiming(at: goal, options: PlanOptions()).look(quotesLogs: true)
+    package func observe(for goal: Goal = .manifest, asking needs: Set<ReadingNeed> = [])
+        async throws(Refusal) -> Look
+    {
+        try await session.aiming(at: goal, options: PlanOptions())
+            .look(asking: needs, quotesLogs: true)
     }
 
     /// The answer to a read-only question. The reason for a failure is redacted.

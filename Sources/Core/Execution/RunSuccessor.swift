@@ -60,6 +60,7 @@ extension Step {
             case .othersStreaming(planned, let lag):
                 .othersStreaming(besides: leader.name, maxLag: lag)
             case .nothingUnderWay: .nothingUnderWay(leader.address)
+            case .losesOnly(_, let known): .losesOnly(leader.name, known)
             default: rule
             }
         }

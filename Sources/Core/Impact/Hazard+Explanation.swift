@@ -31,7 +31,8 @@ extension Hazard {
             (
                 "A step deletes or replaces a volume, a replica's data, a database, a role, a replication"
                     + " slot, or the cluster's data. A member with older data may also become the leader,"
-                    + " as in a switchover from an asynchronous leader whose disk is full.",
+                    + " as in a switchover from an asynchronous leader whose disk is full."
+                    + " A leader change loses the rows of unlogged tables and undeclared replication slots.",
                 "Make sure that the data is no longer needed, or that a backup has it. If a full disk is"
                     + " the cause, free up disk space if you can."
             )

@@ -24,6 +24,8 @@ package struct GoalPolicy: Sendable {
     package var accepts: Set<Hazard> = []
     /// Whether the goal deletes the history. The user confirms it by typing the cluster's name.
     package var removesCluster = false
+    /// Whether the goal decides about all of the data, so that what only the leader has needs no consent of its own.
+    var replacesData = false
     /// What is observed in addition to the usual questions.
     var needs: Set<ReadingNeed> = []
     /// Whether a server in maintenance is treated as if it had not been observed.
@@ -76,16 +78,17 @@ extension Goal {
         case .restored:
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .ask, restore: .proceed),
-                starts: .everything, accepts: [.outage])
+                starts: .everything, accepts: [.outage], replacesData: true)
         case .restoreUndone:
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .ask, restore: .proceed),
-                starts: .everything, accepts: [.outage], needs: [.upgrade(isRequired: true)],
+                starts: .everything, accepts: [.outage], replacesData: true,
+                needs: [.upgrade(isRequired: true)],
                 resumingCommand: "restore --undo")
         case .upgradeUndone:
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .proceed, migration: .ask, restore: .ask),
-                starts: .everything, accepts: [.outage],
+                starts: .everything, accepts: [.outage], replacesData: true,
                 needs: [.upgrade(isRequired: true)])
         case .migration(let goal):
             GoalPolicy(
@@ -102,7 +105,7 @@ extension Goal {
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .refuseWithLeader, restore: .ask),
                 starts: .nothing, checks: [.servers],
-                accepts: [.outage], removesCluster: true, needs: [.remnants],
+                accepts: [.outage], removesCluster: true, replacesData: true, needs: [.remnants],
                 resumingCommand: "destroy")
         }
     }

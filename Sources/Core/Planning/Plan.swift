@@ -220,6 +220,8 @@ package enum Guard: Hashable, Sendable {
     /// All data of the member is in mounts that outlive its container, and in `next` if a container with those mounts
     /// replaces it (S6). With `acceptsLoss`, a member that is still broken may lose data.
     case keepsData(ContainerAddress, next: [VolumeMount]?, acceptsLoss: Bool)
+    /// The leader has no unlogged rows and no replication slots to lose besides these tables and slots (S6).
+    case losesOnly(MemberName, [String])
 }
 
 /// When a step is done. `Rules` evaluates it against fresh readings.

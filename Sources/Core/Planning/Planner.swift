@@ -95,10 +95,12 @@ package enum Planner {
         draft.respond(toUnfinishedWork: policy.whileUnfinished)
         // What they cost, and which of them are postponed for that.
         ImpactAssessment(draft).annotateSteps(comparesCluster: policy.appliesManifest)
+        if !policy.replacesData { LeaderLosses(draft).requireConsent() }
         if !options.mayPauseWrites {
             draft.leaveForLater { [.writePause, .outage].contains($0.disruption) }
         }
         if let isLeftOut = options.leavesOut { draft.leaveForLater(isLeftOut) }
+        if !policy.replacesData { LeaderLosses(draft).tell() }
         draft.tellOfWork()
         if policy.checks.contains(.health) { AdviceStage(draft).addForRemainingSteps() }
         // What else is on the servers.

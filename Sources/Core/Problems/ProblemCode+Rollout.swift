@@ -18,11 +18,11 @@ extension ProblemCode {
         "unlogged-tables-emptied", "The plan empties unlogged tables",
         cause: """
             Unlogged tables are not replicated. This plan moves the leader role to another member \
-            or recreates the leader, after which the listed tables are empty.
+            or recreates the leader, after which the tables that its impact lists are empty. It requires `--accept data-loss`.
             """,
         remedy: """
             If you need their rows, run `ALTER TABLE name SET LOGGED` or dump the tables before \
-            you apply (docs/changes.md).
+            you apply. Otherwise, list them in `postgres.disposable.tables` (docs/changes.md).
             """)
 
     static let slotsLost = Self(
@@ -31,10 +31,11 @@ extension ProblemCode {
             Patroni carries only declared replication slots over to a new leader. It also drops \
             undeclared, inactive slots on the leader after PostgreSQL restarts and after it \
             creates a slot itself. Before Patroni 3.2, even declared physical slots lose their \
-            position in a switchover. The consumers of such slots may miss changes.
+            position in a switchover. The consumers of such slots may miss changes, so the plan requires `--accept data-loss`.
             """,
         remedy: """
             Declare all listed slots in `postgres.slots`, and apply that change on its own first. \
+            List those that may be lost in `postgres.disposable.slots`. \
             To preserve the position of physical slots, use an image with Patroni 3.2 or later \
             (docs/changes.md).
             """)

@@ -47,6 +47,7 @@ extension Rules {
         case .canCopyLeader(let member): canCopyLeader(member)
         case .keepsData(let address, let next, let acceptsLoss):
             keepsData(address, next: next, acceptsLoss: acceptsLoss)
+        case .losesOnly(let leader, let known): losesOnly(known, on: leader)
         }
     }
 
@@ -67,6 +68,7 @@ extension Rules {
             [.node(address.node), .vitalsOf(MemberName(address.service.rawValue))]
         case .keepsData(let address, let next, _):
             Set([.node(address.node), .dataPlaces(address)] + (next == nil ? [] : [.patroni]))
+        case .losesOnly(let leader, _): [.patroni, .configuration, .activityOf(leader)]
         case .containerDown(let address): [.node(address.node), .etcd]
         }
     }

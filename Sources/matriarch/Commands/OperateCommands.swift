@@ -229,7 +229,7 @@ struct StopCommand: AsyncParsableCommand {
             replicas, the leader and etcd follow, in that order. Everything remains stopped, even \
             after the servers reboot.
 
-            \(Help.hazards([.archiveGap, .unfinished]))
+            \(Help.hazards([.dataLoss, .archiveGap, .unfinished]))
 
             Examples:
 

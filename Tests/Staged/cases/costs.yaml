@@ -11,8 +11,8 @@ world:
         unlogged {"database": "shop", "name": "public.cache"}
 run: matriarch plan cluster.yaml
 has:
-  - "manually created replication slots will be lost: cdc. To keep them, first declare all of them"
-  - "unlogged tables will be emptied: shop.public.cache"
+  - "replication slots are lost: cdc"
+  - "unlogged tables are emptied: shop.public.cache"
   - "this plan will terminate sessions: 14 on postgres-1 .2 in a transaction, 1 listening"
 ---
 right: A plan from a saved observation names the same.
@@ -27,8 +27,8 @@ world:
         unlogged {"database": "shop", "name": "public.cache"}
 run: sh -c "matriarch observe cluster.yaml -o seen.json; matriarch plan cluster.yaml --observed seen.json"
 has:
-  - "manually created replication slots will be lost: cdc. To keep them, first declare all of them"
-  - "unlogged tables will be emptied: shop.public.cache"
+  - "replication slots are lost: cdc"
+  - "unlogged tables are emptied: shop.public.cache"
   - "this plan will terminate sessions: 14 on postgres-1"
   - archive-gap
 lacks: PostgreSQL itself was not queried

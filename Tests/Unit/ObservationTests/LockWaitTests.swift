@@ -273,6 +273,9 @@ import Testing
             \\connect crm
             create unlogged table cache (i int primary key); insert into cache values (1);
             create unlogged table empty (i int);
+            update pg_extension set extname = 'pg_net' where extname = 'plpgsql';
+            create unlogged table requests (i int); alter extension pg_net add table requests;
+            insert into requests values (1);
             """
         ).firstOutput()
         let listener = try server.session("rest", "listen pgrst;")
@@ -288,7 +291,12 @@ import Testing
         #expect(activity.slots == ["cdc"])
         #expect(activity.idleSlot?.name == "cdc" && activity.slowReader == nil)
         #expect(activity.unloggedTables == ["crm.public.cache"])
+        #expect(activity.hasUnlistedTables == nil)
         #expect(activity.uptime.map { $0 < 300 } == true && activity.reign == nil)
         withExtendedLifetime([listener, busy]) {}
+        // A database that was left out counted as one without such tables.
+        _ = try server.session("setup", "create database U&\"two\\000alines\"; select 1;")
+            .firstOutput()
+        try until("the database is reported") { try server.activity().hasUnlistedTables == true }
     }
 }

@@ -127,6 +127,7 @@ extension Scenario {
         .containerMissing(haproxy),
         .healthyCopy(besides: "postgres-1"), .canCopyLeader("postgres-1"),
         .keepsData(haproxy, next: nil, acceptsLoss: false),
+        .losesOnly("postgres-1", ["crm.public.cache"]),
     ]
 
     static let everyCondition: [Condition] = [

@@ -35,7 +35,7 @@ struct SavedObservationTests {
             archiving: .init(seconds: 700, file: "01", reason: "no key hunter2"),
             archiveWaits: 700, growth: .kibibytes(1), idleSlot: slot, slowReader: slot,
             slots: ["cdc"], failoverSlots: ["cdc"], unloggedTables: ["crm.public.cache"],
-            clients: .init(sessions: 3), uptime: 700, reign: 700,
+            hasUnlistedTables: true, clients: .init(sessions: 3), uptime: 700, reign: 700,
             certificate: Certificate(end: "Jan  1 15:00:00 2027 GMT"),
             outdated: [.init(database: "crm", name: "pg_cron", old: "1.5", new: "1.6")],
             oldPasswords: ["app"],

@@ -5,7 +5,8 @@ package struct FailoverTest: Sendable {
     private let keepsOutputClean: Bool
     private let job = Job(
         name: "verify --failover", lock: .cluster, hazards: [.outage],
-        whileUnfinished: .init(upgrade: .refuse, migration: .refuse, restore: .refuse))
+        whileUnfinished: .init(upgrade: .refuse, migration: .refuse, restore: .refuse),
+        needs: [.activity])
 
     /// How long all paths may take to reach a leader, and services to reconnect.
     private static let routingLimit = Duration.seconds(45)
@@ -22,10 +23,14 @@ package struct FailoverTest: Sendable {
 
     /// - Returns: `nil` in a dry run.
     package func run(by runner: OperationRunner) async throws -> FailoverTestResult? {
-        try await runner.run(job) { look in
-            try FailoverTestPlan(look)
+        var shown: FailoverTestPlan?
+        return try await runner.run(job) { look in
+            let plan = try FailoverTestPlan(look)
+            if let shown { try plan.refuseLosses(beyond: shown) }
+            shown = plan
+            return plan
         } furtherHazards: { look in
-            FailoverTestPlan.mayLoseCommits(look) ? [.dataLoss] : []
+            FailoverTestPlan.mayLoseData(look) ? [.dataLoss] : []
         } describe: { plan in
             guard keepsOutputClean else { return plan.lines }
             runner.user.report(.messages(plan.lines))

@@ -24,6 +24,7 @@ struct FailoverTestPlan: Equatable, Sendable {
     /// How long the leader stays down if no replica is promoted.
     let promotionLimit: Duration
     let mayLoseCommits: Bool
+    let leaderOnlyData: LeaderOnlyData
     /// Whether the test's own commits wait for a replica. Exempt roles and databases do not affect them.
     let isSynchronous: Bool
 
@@ -91,6 +92,7 @@ struct FailoverTestPlan: Equatable, Sendable {
         expectedPause = max(ttl - seconds("loop_wait", or: 10), 0)...latest
         promotionLimit = .seconds(latest + seconds("retry_timeout", or: 10) + 10)
         mayLoseCommits = Self.mayLoseCommits(look)
+        leaderOnlyData = LeaderOnlyData(of: leader.name, look.topology, look.health)
         isSynchronous =
             Rules.synchronousStandbys(configuration) > 0
             && look.health.leading?.activity?.waitsForStandby != false
@@ -100,6 +102,23 @@ struct FailoverTestPlan: Equatable, Sendable {
     static func mayLoseCommits(_ look: Look) -> Bool {
         look.leaderStatistics.value == nil
             || look.health.hasUnconfirmedCommits(in: look.topology.desired)
+    }
+
+    static func mayLoseData(_ look: Look) -> Bool {
+        mayLoseCommits(look)
+            || !LeaderOnlyData(of: look.health.leader, look.topology, look.health).losses.isEmpty
+    }
+
+    /// Consent covers only the losses of the plan that was shown.
+    func refuseLosses(beyond shown: FailoverTestPlan) throws(ProcedureRefusal) {
+        let (data, known) = (leaderOnlyData, shown.leaderOnlyData)
+        guard
+            mayLoseCommits && !shown.mayLoseCommits
+                || known.gap == nil && (data.gap != nil || !data.names.isSubset(of: known.names))
+        else { return }
+        throw ProcedureRefusal(
+            "the failover test did not start, because it could now lose more data than its plan showed. Run it again"
+        )
     }
 
     var lines: [String] {
@@ -112,12 +131,10 @@ struct FailoverTestPlan: Equatable, Sendable {
             "  4  kill and start \(leader.name), and wait until it has rejoined. If no replica was promoted, make it the leader again",
             "",
             "All applications lose their connections, and cannot write for about"
-                + " \(expectedPause.lowerBound) to \(expectedPause.upperBound) s. As in any failover, unlogged"
-                + " tables are emptied and undeclared replication slots are lost.",
+                + " \(expectedPause.lowerBound) to \(expectedPause.upperBound) s.",
             mayLoseCommits
                 ? "The most recent commits can be lost, because not all commits wait for a replica."
                 : "No confirmed commit is lost, unless its session has turned synchronous_commit off.",
-            "",
-        ]
+        ] + leaderOnlyData.losses.map { "Data lost: \($0)." } + [""]
     }
 }

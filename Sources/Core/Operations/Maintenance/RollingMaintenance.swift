@@ -15,11 +15,17 @@ package struct RollingMaintenance: Sendable {
         let nodes = look.nodesInTurn.puttingLast {
             !look.leftAlone.contains($0) && !stopped.contains($0)
         }
+        var losses: [String] = []
         if !runner.user.isDryRun {
             // The leader's server comes last, which is too late to learn that its switchover needs consent.
             if let last = nodes.last {
-                let missing = try await runner.observe(for: .inMaintenance(last)).plan.hazards
-                    .intersection([.unfinished, .dataLoss]).subtracting(runner.user.accepted)
+                let plan = try await runner.observe(for: .inMaintenance(last)).plan
+                losses = Self.losses(in: plan)
+                if !losses.isEmpty {
+                    runner.user.report(.results(losses.map { "Data lost: \($0)." }))
+                }
+                let missing = plan.hazards.intersection([.unfinished, .dataLoss])
+                    .subtracting(runner.user.accepted)
                 guard missing.isEmpty else { throw Refusal.hazards(missing.sorted()) }
             }
             runner.user.report(
@@ -29,7 +35,7 @@ package struct RollingMaintenance: Sendable {
             try runner.user.confirm()
         }
         for node in nodes {
-            try await runner.reach(.inMaintenance(node), isConfirmed: true)
+            try await reach(.inMaintenance(node), losingOnly: losses, by: runner)
             guard !runner.user.isDryRun else { continue }
             try await runner.run(job) { _ in
                 var command = try ServerCommand.command(words)
@@ -43,8 +49,30 @@ package struct RollingMaintenance: Sendable {
                 }
                 try await visit(node, addresses, command, shell, by: runner)
             }
-            try await runner.reach(.working(node), isConfirmed: true)
+            try await reach(.working(node), losingOnly: losses, by: runner)
         }
+    }
+
+    private static func losses(in plan: Plan) -> [String] {
+        plan.steps.flatMap(\.impacts).filter { $0.hazard == .dataLoss }.map(\.text)
+            .withoutDuplicates
+    }
+
+    /// The user confirms only once, so `--accept data-loss` covers only the losses that were shown then.
+    private func reach(_ goal: Goal, losingOnly shown: [String], by runner: OperationRunner)
+        async throws
+    {
+        if runner.user.accepted.contains(.dataLoss), !runner.user.isDryRun,
+            let loss = Self.losses(in: try await runner.observe(for: goal).plan)
+                .first(where: { !shown.contains($0) })
+        {
+            var refusal = ProcedureRefusal.failure(
+                "the next step has a loss that was not shown before: \(loss). Review it with"
+                    + " matriarch maintain for that one server")
+            refusal.isPartway = true
+            throw refusal
+        }
+        try await runner.reach(goal, isConfirmed: true)
     }
 
     private func visit(

@@ -106,6 +106,8 @@ extension Guard {
         case .healthyCopy(let name): .term("healthy_copy", member: name)
         case .canCopyLeader(let name): .term("can_copy_leader", member: name)
         case .keepsData(let address, _, _): .term("keeps_data", container: address)
+        case .losesOnly(let name, let known):
+            .term("loses_only", member: name, ["known": .strings(known)])
         }
     }
 }

@@ -101,7 +101,10 @@ extension PostgresActivity {
         outdated = Array(extensions.filter { $0.old != $0.new }.prefix(100))
         let updated = extensions.filter { Spilo.updatedExtensions.contains($0.name) }
         updatedAtPromotion = updated.isEmpty ? nil : Array(updated.prefix(600))
-        unloggedTables = Array(after("unlogged ").compactMap(Self.unloggedTable).prefix(100))
+        let unlogged = after("unlogged ")
+        unloggedTables = unlogged.prefix(1000).compactMap(Self.unloggedTable)
+        hasUnlistedTables =
+            unloggedTables.count < unlogged.count || !after("unread").isEmpty ? true : nil
         certificate = Self.certificate(after("certificate "))
         settings = lines.lazy.compactMap(Self.settings).first
         func row(_ key: String) throws(AnswerProblem) -> [JSONValue]? {
@@ -149,7 +152,10 @@ extension PostgresActivity {
     }
 
     private static func unloggedTable(_ text: ArraySlice<UInt8>) -> String? {
-        (try? JSONText.value(of: text)).map { "\($0.short("database")).\($0.short("name"))" }
+        // A name can be in any encoding.
+        (try? JSONText.value(of: Array(String(decoding: text, as: UTF8.self).utf8))).map {
+            "\($0.short("database")).\(($0["name"]?.string ?? "").cut(toBytes: 256).printable)"
+        }
     }
 
     /// Its name is told in a command that people copy.

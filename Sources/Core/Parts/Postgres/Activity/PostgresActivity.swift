@@ -78,6 +78,8 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     package var logicalSlots: [String]?
     /// A leader's unlogged tables that are not empty, as `crm.public.cache`: no replica has their rows.
     package var unloggedTables: [String] = []
+    /// `true` if a database could not be searched for such tables, or if there are too many to list.
+    var hasUnlistedTables: Bool?
     /// Who is connected at this moment, Patroni aside.
     package var clients: Clients?
     /// Seconds since its Postgres was started, whether it serves yet or not.

@@ -81,14 +81,18 @@ report_fence() {
     [ ! -f "$fence_program" ] || echo "fence $(grep -avE '^[[:blank:]]*(#|$)' "$fence_program" | sha256sum)"
 }
 
+# Prints `unread` for each database that is left out. An empty line stands for a name that does not fit into one.
 report_databases() {
     PGOPTIONS="$PGOPTIONS -c statement_timeout=3s"
-    query 4 -d postgres -c "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2
-        AND NOT pg_is_in_recovery() AND datname !~ '[[:cntrl:]]' ORDER BY datname LIMIT 100" |
-        while IFS= read -r PGDATABASE && [ "$(date +%s)" -lt "$((now + 8))" ]; do
-            export PGDATABASE
-            printf %s "$database_sql" | query 3
-        done
+    {
+        query 4 -d postgres -c "SELECT CASE WHEN datname !~ '[[:cntrl:]]' THEN datname END FROM pg_database
+            WHERE datallowconn AND datconnlimit <> -2 AND NOT pg_is_in_recovery() ORDER BY datname" ||
+            [ "$status" != 0 ] || echo
+    } | while IFS= read -r PGDATABASE; do
+        export PGDATABASE
+        [ "$(date +%s)" -lt "$((now + 8))" ] || { echo unread; break; }
+        [ -n "$PGDATABASE" ] && printf %s "$database_sql" | query 3 -v ON_ERROR_STOP=1 || echo unread
+    done
 }
 
 exec 3>&1 2>/dev/null

@@ -22,6 +22,9 @@ extension Builder {
             spiloConfiguration: object(view["spiloConfiguration"]),
             tags: tags(view), fence: view["fence"].bool,
             deleteVolumes: view["deleteVolumes"].bool ?? standard.deleteVolumes,
+            disposable: Disposable(
+                tables: view["disposable"]["tables"].items.compactMap(\.text),
+                slots: view["disposable"]["slots"].items.compactMap(\.text)),
             exposesPatroni: view["exposePatroni"].bool ?? standard.exposesPatroni,
             catalog: Catalog(view))
     }

@@ -1,99 +1,90 @@
-/// What the present leader loses by a plan: replication slots that nobody declared, and rows of unlogged tables.
+/// Which steps of a plan lose `LeaderOnlyData`.
 ///
-/// Patroni brings only declared slots to the next leader. On the leader it drops each other slot that nobody
-/// reads. It does so after each start of Postgres, and after it made a slot itself.
+/// A step that takes the leader down loses all of it, unless PostgreSQL restarts in place. On the leader, Patroni also
+/// drops each undeclared slot that nobody reads, after each start of PostgreSQL and after it has created a slot itself.
 struct LeaderLosses {
     private let draft: Draft
     private var situation: Situation { draft.situation }
-    private let leader: MemberName?
-    private let activity: PostgresActivity?
-    /// By the steps so far.
-    private var declared: Set<String> = []
-    private var slots: Set<String> = []
-    private var handsOver = false
+    private let data: LeaderOnlyData
+    /// The steps after which a member is promoted, by their position, each with the member that leads before it.
+    private var handovers: [Int: MemberName] = [:]
+    /// The slots that the other steps drop.
+    private var droppedSlots: [Int: Set<String>] = [:]
 
     init(_ draft: Draft) {
         self.draft = draft
-        leader = draft.situation.health.leader
-        activity = draft.situation.health.leading?.activity
-        for step in draft.steps { follow(step) }
+        var leader = draft.situation.health.leader
+        data = LeaderOnlyData(of: leader, draft.topology, draft.situation.health)
+        var slots = data.slots.filter { !Self.isIgnored($0, in: draft.situation) }
+        for (index, step) in draft.steps.enumerated() {
+            if case .patroni(.configure(let patch)) = step.action {
+                slots.subtract(PermanentSlots.names(in: patch))
+            }
+            let takesItDown =
+                leader.map { step.takesDown(in: draft.topology) == .postgres($0) } ?? false
+            if case .patroni(.switchover(let from, let successor)) = step.action {
+                // Replicas may not have a slot by then that this plan has declared.
+                (handovers[index], leader, slots) = (from, successor, [])
+            } else if takesItDown, !step.restartsInPlace {
+                (handovers[index], slots) = (leader, [])
+            } else if takesItDown || step.makesSlots || step.copiesLeader, !slots.isEmpty {
+                droppedSlots[index] = slots
+            }
+        }
     }
 
-    private mutating func follow(_ step: Step) {
-        if case .patroni(.configure(let patch)) = step.action {
-            declared.formUnion(PermanentSlots.names(in: patch))
+    /// Gives those steps their impact and hazard, and a guard that limits the consent to what the plan has seen.
+    func requireConsent() {
+        func add(_ losses: [String], to index: Int) {
+            draft.steps[index].impacts += losses.map { Impact(.dataLost, $0, requires: .dataLoss) }
+            if !losses.isEmpty { draft.steps[index].hazards.insert(.dataLoss) }
         }
-        let takesItDown =
-            leader.map { step.takesDown(in: situation.topology) == .postgres($0) } ?? false
-        if takesItDown, !step.restartsInPlace {
-            handsOver = true
-            // Replicas may not have a new one by then.
-            slots.formUnion(unknownSlots)
-        } else if takesItDown || step.makesSlots || step.copiesLeader {
-            slots.formUnion(unknownSlots.subtracting(declared).filter { !isIgnored($0) })
+        for (index, slots) in droppedSlots {
+            add([LeaderOnlyData.loss(ofSlots: slots)].compactMap(\.self), to: index)
+        }
+        // The slot of a member that an earlier step removes would otherwise look new.
+        let slots = situation.health.leading?.activity.map {
+            LeaderOnlyData.slotsOfOthers($0, draft.topology, situation.observed)
+                .filter { !situation.desired.postgres.disposable.covers(slot: $0) }
+        }
+        let known = data.names.union(slots ?? []).sorted()
+        for (index, leader) in handovers {
+            add(data.losses, to: index)
+            if data.gap == nil { draft.steps[index].guards.append(.losesOnly(leader, known)) }
         }
     }
 
+    /// Says how to avoid each loss.
     func tell() {
-        guard let leader, let activity else { return }
-        if !slots.isEmpty {
+        guard let leader = situation.health.leader else { return }
+        let handsOver = !handovers.isEmpty
+        if !droppedSlots.isEmpty || handsOver && !data.slots.isEmpty {
             draft.advise(
                 code: .slotsLost,
-                "\(leader): manually created replication slots will be lost:"
-                    + " \(Self.list(slots)). To keep them, first declare all of them in"
-                    + " postgres.slots, and apply that change on its own")
+                "\(leader): manually created replication slots will be lost. To keep them, first"
+                    + " declare all of them in postgres.slots, and apply that change on its own."
+                    + " Otherwise, list them in postgres.disposable.slots")
         }
         guard handsOver else { return }
-        if !movedSlots.isEmpty {
+        if !data.slotPositions.isEmpty {
             draft.advise(
                 code: .slotsLost,
                 "\(leader): physical replication slots will lose their position in the"
-                    + " switchover: \(Self.list(movedSlots)). Patroni 3.2 and later preserve slot positions"
-            )
+                    + " switchover. Patroni 3.2 and later preserve slot positions")
         }
-        if !activity.unloggedTables.isEmpty {
+        if !data.tables.isEmpty {
             draft.advise(
                 code: .unloggedTablesEmptied,
-                "\(leader): unlogged tables will be emptied: \(Self.list(activity.unloggedTables))")
+                "\(leader): unlogged tables will be emptied. To keep their rows, make them logged."
+                    + " Otherwise, list them in postgres.disposable.tables")
         }
-    }
-
-    /// Neither those of members nor declared ones: nobody brings them to the next leader.
-    private var unknownSlots: Set<String> {
-        let members = Set(situation.topology.members.map(\.name)).union(situation.live.keys)
-        // Patroni keeps the slot of a member that was removed for a while.
-        let prefix = Observed.slotName(situation.desired.postgres.memberPrefix) + "_"
-        let known = Set(activity?.slots ?? []).filter {
-            !$0.hasPrefix(prefix) || Int($0.dropFirst(prefix.count)) == nil
-        }
-        return known.subtracting(members.map { situation.observed.slotName(of: $0) })
-            .subtracting(PermanentSlots.all(in: configuration).keys)
-            // PostgreSQL brings them to its standbys itself, and Patroni leaves them alone.
-            .subtracting(
-                answer?.leavesFailoverSlots == true ? activity?.failoverSlots ?? [] : [])
-    }
-
-    private var movedSlots: Set<String> {
-        guard answer?.keepsPhysicalSlots == false else { return [] }
-        let physical = PermanentSlots.all(in: configuration).filter {
-            $0.value["type"]?.string == "physical"
-        }
-        return Set(activity?.slots ?? []).intersection(physical.keys)
     }
 
     /// An entry without a name means all of a kind, which is not known here.
-    private func isIgnored(_ slot: String) -> Bool {
-        (configuration?["ignore_slots"]?.array ?? []).contains {
+    private static func isIgnored(_ slot: String, in situation: Situation) -> Bool {
+        (situation.observed.configuration?.value?["ignore_slots"]?.array ?? []).contains {
             $0["name"] == nil || $0["name"]?.string == slot
         }
-    }
-
-    private var configuration: JSONValue? { situation.observed.configuration?.value }
-    private var answer: PatroniMember? { situation.health.leading?.answer }
-
-    private static func list(_ names: some Collection<String>) -> String {
-        names.sorted().prefix(5).joined(separator: ", ")
-            + (names.count > 5 ? " and \(names.count - 5) more" : "")
     }
 }
 
@@ -104,16 +95,5 @@ extension Step {
         case .patroni(.restart), .patroni(.restartNow): true
         default: false
         }
-    }
-}
-
-extension Observed {
-    /// As Patroni names the slot of a member.
-    func slotName(of member: MemberName) -> String {
-        Self.slotName(patroniName(of: member).rawValue)
-    }
-
-    fileprivate static func slotName(_ name: String) -> String {
-        String(name.lowercased().map { "-.".contains($0) ? "_" : $0 })
     }
 }

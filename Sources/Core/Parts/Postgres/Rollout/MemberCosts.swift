@@ -72,7 +72,6 @@ extension Draft {
             members.append(name)
             tellOfWork(in: name, isCutOff: step.action.removes)
         }
-        LeaderLosses(self).tell()
         comparePoolerWithNextLeaders()
         if let leader = situation.health.leader, !members.contains(leader) {
             comparePooler(withRemaining: leader)

@@ -128,10 +128,13 @@ struct RolloutStage: Stage {
             ? .topology(
                 "\(old) cannot shut down cleanly on its full disk, so commits that no replica has"
                     + " received by then are lost") : nil
+        // Consent to the loss of unlogged rows or slots does not extend to commits.
+        let isAccepted =
+            situation.accepted.contains(.dataLoss)
+            && LeaderOnlyData(of: situation.health.leader, draft.topology, situation.health).losses
+                .isEmpty
         let checkpoint = Checkpoint(
-            member: old,
-            failsIfDiskIsFull: crashLosesCommits && loss == nil
-                && !situation.accepted.contains(.dataLoss))
+            member: old, failsIfDiskIsFull: crashLosesCommits && loss == nil && !isAccepted)
         // Patroni has one written before it stops the leader. That may take long, and what the guards
         // saw before it counts for nothing after it.
         draft.add(

@@ -35,6 +35,7 @@ package struct Postgres: Hashable, Sendable {
     package var fence: Bool?
     /// Delete the volume of a member that is removed (a data-loss hazard).
     package var deleteVolumes = false
+    package var disposable = Disposable()
     /// Publish Patroni's REST API on every address. Changes need a password there.
     package var exposesPatroni = false
     package var catalog = Catalog()

@@ -95,6 +95,18 @@ extension ManifestShape {
                 "deleteVolumes", .boolean,
                 "Delete a member's data when the member is removed. Default: false, which keeps"
                     + " the data."),
+            Key(
+                "disposable",
+                .object(
+                    ObjectShape(keys: [
+                        Key(
+                            "tables", .list(of: .text(.word), atLeast: 0),
+                            "Unlogged tables, as DATABASE.SCHEMA.TABLE. * and ? are wildcards."),
+                        Key(
+                            "slots", .list(of: .text(.word), atLeast: 0),
+                            "Replication slots. * and ? are wildcards."),
+                    ])),
+                "What a planned leader change may lose without --accept data-loss."),
         ] + Catalog.keys)
 
     static let member = ObjectShape(keys: [

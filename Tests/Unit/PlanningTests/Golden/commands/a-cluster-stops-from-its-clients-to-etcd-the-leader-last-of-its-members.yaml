@@ -32,6 +32,7 @@ details: |
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if cluster_settled
     if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until container_stopped node=node-1 service=postgres-1
 ---
 # Without etcd nothing is ever settled again: clients were cut off, and Postgres ran on.
@@ -52,6 +53,7 @@ details: |
     does container stop node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until container_stopped node=node-1 service=postgres-1
 ---
 applied: {}
@@ -73,4 +75,5 @@ details: |
     does container stop node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until container_stopped node=node-1 service=postgres-1

@@ -18,6 +18,7 @@ details: |
     if switchover_possible from=postgres-1 to=postgres-2
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until leads member=postgres-2
   keep-log:node-1 (retain WAL for postgres-1)
     does patroni configure configuration={"slots":{"postgres_1":{"for":"maintenance","type":"physical"}}}

@@ -28,6 +28,7 @@ details: |
     if switchover_possible from=postgres-1 to=postgres-2
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until leads member=postgres-2
 ---
 seen: { postgres-1 postgres-2 postgres-3: { startedAt: "10:00" } }

@@ -12,6 +12,7 @@ details: |
     if switchover_possible from=postgres-1 to=postgres-2
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until leads member=postgres-2
 ---
 command: switchover --to postgres-1

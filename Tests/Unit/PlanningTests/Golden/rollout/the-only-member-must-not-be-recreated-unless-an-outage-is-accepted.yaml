@@ -10,4 +10,5 @@ details: |
     if cluster_settled
     if nothing_under_way node=node-1 service=postgres-1
     if keeps_data node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until leads member=postgres-1

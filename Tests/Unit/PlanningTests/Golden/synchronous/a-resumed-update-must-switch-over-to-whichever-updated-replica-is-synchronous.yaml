@@ -21,4 +21,5 @@ details: |
     if switchover_possible alternatives=["postgres-3"] from=postgres-1 to=postgres-2
     if others_streaming member=postgres-1
     if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=[] member=postgres-1
     until leads member=postgres-2: wait("postgres-1 reports being the leader")

@@ -21,4 +21,5 @@ details: |
     if switchover_possible from=postgres-2 to=postgres-1: unneeded("postgres-1 is already the leader", patience: 0.0 seconds)
     if others_streaming member=postgres-2
     if nothing_under_way node=node-2 service=postgres-2
+    if loses_only known=[] member=postgres-2
     until leads member=postgres-1

@@ -30,10 +30,12 @@ details: |
     if switchover_possible alternatives=["postgres-1"] from=postgres-2 to=postgres-3
     if others_streaming member=postgres-2
     if nothing_under_way node=node-2 service=postgres-2
+    if loses_only known=[] member=postgres-2
     until leads member=postgres-3
   switchover:postgres-1
     does patroni switchover from=postgres-3 to=postgres-1
     if switchover_possible from=postgres-3 is_optional=true to=postgres-1: refused("the leader is postgres-2, not postgres-3")
     if others_streaming member=postgres-3
     if nothing_under_way node=node-3 service=postgres-3
+    if loses_only known=[] member=postgres-3
     until leads member=postgres-1
