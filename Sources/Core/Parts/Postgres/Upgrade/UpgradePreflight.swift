@@ -211,8 +211,8 @@ struct UpgradePreflight {
         guard let longestWait = pooler.longestWait else {
             return "in session mode, the pooler cannot hold clients during the upgrade"
         }
-        if StrictMode.isOn(draft.costs.strictMode.configuration) {
-            return "synchronous_mode_strict blocks writes until a replica has been cloned"
+        if StrictMode.setting(in: draft.costs.strictMode.configuration) == StrictMode.standbyNames {
+            return "synchronous_standby_names blocks writes until a replica has been cloned"
         }
         return pause > min(Self.longestPause, longestWait)
             ? "the upgrade may take longer than the pooler can hold clients" : nil

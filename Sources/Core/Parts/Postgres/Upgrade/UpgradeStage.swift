@@ -88,7 +88,8 @@ struct UpgradeStage: Stage {
         let cutover = draft.add(
             "upgrade", .task(UpgradeLeader(step: .cutover, version: upgrade.to)),
             because: [version] + (outage.map { [.topology($0)] } ?? []),
-            after: write(upgrade, after: [prepared]), guards: cutoverGuards(leaders: leaders),
+            after: relaxStrictMode(after: write(upgrade, after: [prepared])),
+            guards: cutoverGuards(leaders: leaders),
             done: .leaderRuns(version: upgrade.to),
             disruption: outage == nil ? .writePause : .outage,
             hazards: members.count > 1 ? [.majorUpgrade, .singleCopy] : [.majorUpgrade])
@@ -98,6 +99,35 @@ struct UpgradeStage: Stage {
                 + (leaders.count == 1 ? "" : "; this step does nothing on the leader"),
             after: [cutover])
         finish(upgrade, after: [cutover], replicas: replicas, hasBackup: false)
+    }
+
+    /// No replica can confirm a commit between the cutover and the first clone.
+    private func relaxStrictMode(after: [StepID]) -> [StepID] {
+        guard StrictMode.setting(in: draft.costs.strictMode.configuration) == StrictMode.ofPatroni
+        else { return after }
+        return setStrictMode(
+            false, because: "writes continue while the replicas are cloned", after: after)
+    }
+
+    private func restoreStrictMode(after replicas: [StepID]) -> [StepID] {
+        guard StrictMode.setting(in: situation.wantedConfiguration) == StrictMode.ofPatroni,
+            !StrictMode.isOn(draft.costs.strictMode.configuration)
+        else { return replicas }
+        return setStrictMode(true, because: "the replicas stream again", after: replicas)
+    }
+
+    private func setStrictMode(_ isOn: Bool, because cause: String, after: [StepID]) -> [StepID] {
+        let patch = JSONValue.object([StrictMode.ofPatroni: .bool(isOn)])
+        return [
+            draft.add(
+                isOn ? "restore-strict-mode" : "relax-strict-mode", .patroni(.configure(patch)),
+                because: [
+                    .field(
+                        "configuration." + StrictMode.ofPatroni, from: "\(!isOn)", to: "\(isOn)"),
+                    .topology(cause),
+                ], after: after, guards: [.clusterSettled], done: .configurationHolds(patch),
+                limit: .seconds(120), hazards: isOn ? [] : [.singleCopy])
+        ]
     }
 
     /// The leader is one that the plan expects, and every replica streams, so that it receives the last WAL when the
@@ -139,7 +169,7 @@ struct UpgradeStage: Stage {
         var last = [
             add(
                 .extensions, because: "pg_upgrade keeps the old versions of extensions",
-                after: [analyzed] + replicas)
+                after: [analyzed] + restoreStrictMode(after: replicas))
         ]
         last = CatalogStage(draft).restorePrivileges(after: last)
         if !hasBackup {

@@ -227,10 +227,10 @@ def copy_configuration(version: int) -> None:
     described = run([binary(version, "postgres"), "--describe-config"])
     known = {line.split("\t")[0].lower() for line in described.splitlines()} | {"include"}
     known.discard("primary_conninfo")
-    # No replica can confirm a commit until it has been cloned again, so only strict mode keeps waiting for one.
+    # No replica can confirm a commit until it has been cloned again.
     saved = DATA / "patroni.dynamic.json"
     patroni = json.loads(saved.read_text()) if saved.exists() else {}
-    if is_on(patroni.get("synchronous_mode")) and not is_on(patroni.get("synchronous_mode_strict")):
+    if is_on(patroni.get("synchronous_mode")):
         known.discard("synchronous_standby_names")
 
     def is_kept(line: str) -> bool:
