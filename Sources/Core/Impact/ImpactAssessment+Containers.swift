@@ -154,10 +154,11 @@ extension ImpactAssessment {
     }
 
     private func mounts(from live: ObservedContainer, to spec: ContainerSpec) -> [Impact] {
-        let managed = [
-            Backups.folder, CertificateFile.Holder.members.mount.target,
-            CertificateFile.Holder.everybody.mount.target, Fence.mount.target,
-        ]
+        let managed =
+            [
+                Backups.folder, CertificateFile.Holder.members.mount.target,
+                CertificateFile.Holder.everybody.mount.target,
+            ] + Fence.mounts.map(\.target)
         let new = spec.mounts.map {
             VolumeMount(
                 source: $0.source.below(desired.project.directory), target: $0.target,

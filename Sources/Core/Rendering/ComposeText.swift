@@ -104,7 +104,7 @@ struct ComposeText {
             out += "        target: \(quote(mount.target))\n"
             if mount.isReadOnly { out += "        read_only: true\n" }
         }
-        if mounts.hasFence { out += "      \(Fence.composeLine)\n" }
+        if mounts.hasFence { out += Fence.composeLines.map { "      \($0)\n" }.joined() }
     }
 
     private static func write(_ health: HealthCheck, to out: inout String) {

@@ -74,11 +74,11 @@ private struct Misfit {
         },
         Misfit(
             .realtime,
-            "confirms commits while no replica is streaming, which defeats strict synchronous mode",
-            hint:
-                "alert on synchronous-standby-missing, and stop Realtime while no replica is available"
+            "confirms commits while no replica is streaming, because the members have no fence",
+            hint: "remove postgres.fence: false and a watchdog of your own"
         ) { _, desired in
             StrictMode.setting(in: desired.postgres.configuration) == StrictMode.ofPatroni
+                && !desired.postgres.usesFence
         },
         withoutKeys(.storage, "JWT_JWKS"), withoutKeys(.realtime, "API_JWT_JWKS"),
         withoutKeys(.rest, "PGRST_JWT_SECRET"),

@@ -10,9 +10,17 @@ enum Fence {
     static let mount = VolumeMount(
         source: .path(path), target: Spilo.paths.services + "/fence/run", isReadOnly: true)
 
-    /// The mount in compose.yaml.
-    static let composeLine =
-        #"- { type: bind, source: "./\#(path)", target: "\#(mount.target)", read_only: true }"#
+    /// Python imports the same file into Patroni from here, for its first part, `members_only.py`.
+    private static let module = VolumeMount(
+        source: .path(path), target: "/usr/lib/python3/dist-packages/usercustomize.py",
+        isReadOnly: true)
+
+    static let mounts = [mount, module]
+
+    /// The mounts in compose.yaml.
+    static let composeLines = mounts.map {
+        #"- { type: bind, source: "./\#(path)", target: "\#($0.target)", read_only: true }"#
+    }
 
     /// Patroni's `watchdog` section. Its `testing` driver writes to a plain file. In the mode `automatic`, Patroni
     /// works without a watchdog if the file is missing, so members without the fence can have these settings too.
@@ -25,7 +33,9 @@ enum Fence {
         path: path,
         content: ResolvedText(
             "#!/usr/bin/python3 -I\n# \(FileSpec.signature). Changes here are overwritten.\n"
-                + String(decoding: PackageResources.fence_py, as: UTF8.self)), mode: 0o755)
+                + String(
+                    decoding: PackageResources.members_only_py + PackageResources.fence_py,
+                    as: UTF8.self)), mode: 0o755)
 
     /// What activity.sh prints for the current program: the SHA-256 of its lines without comments.
     static let digest = Digest.sha256((FileSpec.meaning(of: program.content.reveal()) + "\n").utf8)
@@ -34,7 +44,7 @@ enum Fence {
 
 extension [VolumeMount] {
     var hasFence: Bool { contains { $0.target == Fence.mount.target } }
-    var withoutFence: Self { filter { $0.target != Fence.mount.target } }
+    var withoutFence: Self { filter { !Fence.mounts.map(\.target).contains($0.target) } }
 }
 
 extension Postgres {

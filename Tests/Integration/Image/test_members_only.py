@@ -1,0 +1,66 @@
+"""The fence's first part, loaded into the image's Patroni as in a member, and what PostgreSQL makes of its result."""
+
+import pathlib
+import subprocess
+import tempfile
+import time
+
+from member import SOURCES, Member, pg_ctl, run, sql
+
+MODULE = pathlib.Path("/usr/lib/python3/dist-packages/usercustomize.py")
+# Writes a value as Patroni does, and prints the line, and the value that Patroni would then read.
+PROGRAM = """
+import sys
+from patroni import global_config
+from patroni.dcs import Cluster, ClusterConfig, Member, Status, SyncState
+from patroni.postgresql import Postgresql
+from patroni.postgresql.config import ConfigWriter
+
+mode, value, file = sys.argv[1:]
+members = [Member(0, f"postgres-{number}", None, {}) for number in (1, 2, 3)]
+cluster = Cluster(None, ClusterConfig(1, {"synchronous_mode": mode}, 1), None, Status.empty(), members, None, SyncState.empty(), None, None)
+global_config.update(cluster)
+server = Postgresql.__new__(Postgresql)
+server.name, server._major_version = "postgres-1", 0
+server.reset_cluster_info_state(cluster)
+with ConfigWriter(file) as writer:
+    writer.write_param("synchronous_standby_names", value)
+written = open(file).read().split("'")[1]
+server._cluster_info_state = {"synchronous_standby_names": written}
+print(written, server.synchronous_standby_names(), sep="\\n")
+"""
+MEMBERS = '__any_member__,"postgres-2","postgres-3"'
+
+
+class MembersOnly(Member):
+    def setUp(self):
+        super().setUp()
+        MODULE.write_text("".join((SOURCES / "Fence" / name).read_text() for name in ("members_only.py", "fence.py")))
+        self.addCleanup(MODULE.unlink)
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.folder.chmod(0o777)
+
+    def written_and_read(self, mode, value, program="patroni"):
+        (self.folder / program).write_text(PROGRAM)
+        return run("python3", self.folder / program, mode, value, self.folder / "conf").split("\n")
+
+    def test_only_patronis_own_wildcard_is_replaced(self):
+        self.assertEqual(self.written_and_read("quorum", "ANY 1 (*)"), [f"ANY 1 ({MEMBERS})", "ANY 1 (*)"])
+        self.assertEqual(self.written_and_read("on", "*"), [MEMBERS, "*"])
+        self.assertEqual(self.written_and_read("on", '"postgres-2"'), ['"postgres-2"'] * 2)
+        self.assertEqual(self.written_and_read("off", "*"), ["*", "*"])
+        self.assertEqual(self.written_and_read("on", "*", program="other"), ["*", "*"])
+
+    def test_postgres_lets_a_member_confirm_commits_and_no_other_client(self):
+        sql(f"alter system set synchronous_standby_names = '{self.written_and_read('quorum', 'ANY 1 (*)')[0]}'")
+        pg_ctl("reload")
+        for name in ("postgres-2", "realtime"):
+            run("mkdir", self.folder / name)
+            receiver = subprocess.Popen(["pg_receivewal", "--synchronous", "-D", self.folder / name, "-d", f"application_name={name}"], user="postgres")
+            self.addCleanup(receiver.wait)
+            self.addCleanup(receiver.kill)
+        query = "select application_name, sync_state from pg_stat_replication where state = 'streaming' and flush_lsn is not null order by 1"
+        deadline = time.monotonic() + 60
+        while len(sql(query).split()) < 2 and time.monotonic() < deadline:
+            sql("set synchronous_commit = local; select pg_logical_emit_message(true, 'a', 'b')")
+        self.assertEqual(sql(query).split(), ["postgres-2|quorum", "realtime|async"])
