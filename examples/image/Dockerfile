@@ -4,7 +4,7 @@
 #
 # Spilo is released rarely, so its PostgreSQL and OpenSSL lack the security fixes that have appeared since. This image
 # keeps Spilo's scripts, paths and users, and only updates the packages from the repositories that Spilo was built from.
-ARG BASE=ghcr.io/zalando/spilo-17:4.0-p3
+ARG BASE=ghcr.io/zalando/spilo-18:4.1-p2
 FROM $BASE
 
 # Package names without the prefix: `hypopg` installs postgresql-17-hypopg.

@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 30
     permissions: { contents: read, packages: write }
     env:
-      BASE: ghcr.io/zalando/spilo-17:4.0-p3
+      BASE: ghcr.io/zalando/spilo-18:4.1-p2
       EXTENSIONS: ""
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

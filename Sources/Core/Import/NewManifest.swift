@@ -8,9 +8,12 @@ package struct NewManifest: Sendable {
 
     /// Those of README, and of docs/applications.md.
     static let images = (
-        etcd: "quay.io/coreos/etcd:v3.5.33", postgres: "ghcr.io/zalando/spilo-17:4.0-p3",
-        haproxy: "haproxy:3.0", pooler: "edoburu/pgbouncer:v1.26.1-p0"
+        etcd: "quay.io/coreos/etcd:v3.5.33", postgres: "ghcr.io/zalando/spilo-18:4.1-p2",
+        haproxy: "haproxy:3.2", pooler: "edoburu/pgbouncer:v1.26.1-p0"
     )
+
+    /// The major version of Supabase's own images. Spilo's image also has a newer one.
+    static let majorVersion = 17
 
     /// For the digests of these, to the first server that has docker.
     package static func questions(_ sight: ClusterSearch.Sight) -> [String: Question<String>] {

@@ -40,7 +40,10 @@ kong/kong:3.9.3=$PREFIX/gateway:2.8.1
 supabase/postgres-meta:v0.100.0=$PREFIX/meta:v0.95.2
 supabase/studio:2026.11.02-sha-a05e7ec=$PREFIX/studio:2026.02.16
 TXT
-    [ "$AGE" != today ] || echo "edoburu/pgbouncer:v1.26.1-p0=$PREFIX/pgbouncer:v1.24.1-p1"
+    [ "$AGE" != today ] || cat <<TXT
+library/haproxy:3.2=$PREFIX/haproxy:3.0
+edoburu/pgbouncer:v1.26.1-p0=$PREFIX/pgbouncer:v1.24.1-p1
+TXT
 }
 
 published_spilo() {
@@ -48,6 +51,7 @@ published_spilo() {
 zalando/spilo-17:4.0-p2=$PREFIX/spilo:4.0-p2
 zalando/spilo-17:4.0-p3=$PREFIX/spilo:4.0-p3
 TXT
+    [ "$AGE" != today ] || echo "zalando/spilo-18:4.1-p2=$PREFIX/spilo:4.1-p2"
     [ "$AGE" = today ] || cat <<TXT
 zalando/spilo-17:4.1-p2=$PREFIX/spilo:4.1-p2
 zalando/spilo-18:4.1-p2=$PREFIX/spilo-18:4.1-p2
@@ -154,9 +158,9 @@ build_spilo() {
         spilo_image spilo:4.0-p2 trixie 17 4.0.4 && spilo_image spilo:4.0-p3 trixie 17 4.0.4 || return 1
     image spilo:other-user spilo postgres:trixie --target spilo-other --build-arg RELEASE=4.0-p3 \
         --build-arg SUITE=trixie --build-arg PGVERSION=17 --build-arg PATRONI=4.0.4 || return 1
+    wheel patroni 4.1.0 && spilo_image spilo:4.1-p2 trixie 17 4.1.0 || return 1
     [ "$AGE" = newest ] || return 0
-    postgres_image sid trixie "18 17" && wheel patroni 4.1.0 &&
-        spilo_image spilo:4.1-p2 trixie 17 4.1.0 && spilo_image spilo-18:4.1-p2 sid 18 4.1.0
+    postgres_image sid trixie "18 17" && spilo_image spilo-18:4.1-p2 sid 18 4.1.0
 }
 
 # postgres_image SUITE OLDER-SUITE VERSIONS — the last version is of the older suite

@@ -93,7 +93,7 @@ up() {
 }
 
 images_are_there() {
-    local spilo=spilo:4.0-p3
+    local spilo=spilo:4.1-p2
     [ "$(cat "$CACHE/image-source" 2>/dev/null)" = "$IMAGE_SOURCE" ] || return 1
     [ "$AGE" = today ] || spilo=spilo-18:4.1-p2
     "$DOCKER" image inspect "$SERVER_IMAGE" "$PREFIX/registry:latest" "$PREFIX/store:latest" \

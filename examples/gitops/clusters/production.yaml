@@ -26,11 +26,11 @@ etcd:
     etcd-3: { node: db-3 }
 
 postgres:
-  image: ghcr.io/zalando/spilo-17:4.0-p3
+  image: ghcr.io/zalando/spilo-18:4.1-p2
+  version: 17
   database: app
   replicas: 2
   resources: { memory: 16GiB, cpus: 8, sharedMemory: 2GiB }
-  synchronous: { mode: quorum }
   configuration:
     postgresql:
       parameters: { max_connections: 300, work_mem: 32MB }
@@ -43,6 +43,6 @@ backups:
     secretKey: { secret: store-key }
   encryption: { secret: backup-key }
 
-haproxy: { image: "haproxy:3.0", nodes: [db-1, db-2, db-3] }
+haproxy: { image: "haproxy:3.2", nodes: [db-1, db-2, db-3] }
 
 rollout: { maxLag: 16MiB, stepTimeout: 30m }

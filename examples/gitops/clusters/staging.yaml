@@ -20,8 +20,9 @@ etcd:
   members: { etcd-1: { node: staging-1 } }
 
 postgres:
-  image: ghcr.io/zalando/spilo-17:4.0-p3
+  image: ghcr.io/zalando/spilo-18:4.1-p2
+  version: 17
   database: app
   replicas: 2
 
-haproxy: { image: "haproxy:3.0", nodes: [staging-1] }
+haproxy: { image: "haproxy:3.2", nodes: [staging-1] }
