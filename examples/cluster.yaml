@@ -118,7 +118,7 @@ etcd:
 
 postgres:
   # Changing the image starts a rolling update: the replicas first, then one switchover, then the old leader.
-  image: ghcr.io/zalando/spilo-17:4.0-p3
+  image: ghcr.io/zalando/spilo-18:4.1-p2
   # Optional. The major version of PostgreSQL. Raising it plans a major upgrade (docs/upgrades.md).
   # Default: the version of the existing data, or the image's newest version for a new cluster.
   version: 17
@@ -160,7 +160,7 @@ postgres:
       ports: { postgres: 5432, patroni: 8008 }      # optional; default: the next free ports
     postgres-2:
       node: db-2
-      image: ghcr.io/zalando/spilo-17:4.0-p3        # optional; tries a different image on one member
+      image: ghcr.io/zalando/spilo-18:4.1-p2        # optional; tries a different image on one member
       environment: { LOG_TMPDIR: /tmp/postgres-2 }  # optional; added to postgres.environment
       resources: { memory: 16GiB }                  # optional; replaces postgres.resources
       tags: { failover_priority: 2 }                # optional; added to postgres.tags
@@ -214,11 +214,13 @@ postgres:
         work_mem: 16MB
         log_statement: null
 
-  # Optional. Synchronous replication: false, true (the mode `on`), or a mode with the number of synchronous replicas.
-  #   on:     commits wait for a replica as long as one is available
-  #   quorum: any of the replicas can confirm a commit
-  #   strict: writes are refused when no replica is available
-  synchronous: { mode: quorum, nodeCount: 1 }
+  # Optional. Whether each commit waits for a replica. Default: true, which means that any replica can confirm a
+  # commit, and with two or more replicas that no commit continues without one. A mapping can set the number of
+  # confirming replicas, and one of Patroni's modes instead of the default:
+  #   quorum: any replica confirms, and commits continue while none is available
+  #   on:     one chosen replica confirms, and commits continue while none is available
+  #   strict: one chosen replica confirms, and commits wait while none is available
+  synchronous: { mode: strict, nodeCount: 1 }
 
   # Optional. Stops a leader whose Patroni hangs or has crashed, before a replica is promoted. Default: true.
   fence: true
@@ -278,7 +280,7 @@ backups:
 
 # Optional. HAProxy routes clients to the leader (write port) and to the replicas (read port).
 haproxy:
-  image: haproxy:3.0
+  image: haproxy:3.2
   nodes: [db-1, db-2]
   # Optional. `gateway` serves the Supabase gateway over HTTPS, and requires `tls`.
   ports: { write: 5000, read: 5001, stats: 7000, gateway: 8443 }
@@ -420,5 +422,5 @@ rollout:
   preferredLeader: postgres-1  # optional; the member that should be the leader when an apply finishes
   # preferredZone: fsn1        # instead of preferredLeader: the zone in which the leader should run
   # Optional. How quickly the cluster fails over when the leader stops responding: fast, balanced or
-  # conservative. docs/failover.md describes the risk of each.
+  # conservative. Default: fast, or balanced across zones or public addresses. docs/failover.md describes the risk of each.
   failover: balanced

@@ -67,9 +67,6 @@ postgres:
     app: { password: { secret: app } }
     reports: { password: { secret: reports }, connectionLimit: 10, reads: [crm] }
   configuration:
-    ttl: 20
-    loop_wait: 5
-    retry_timeout: 5
     postgresql:
       parameters: { max_connections: 100, wal_level: logical }
 

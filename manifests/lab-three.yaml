@@ -58,6 +58,7 @@ postgres:
     ttl: 20
     loop_wait: 5
     retry_timeout: 5
+    synchronous_mode: false
     postgresql:
       parameters: { max_connections: 100, wal_level: logical }
 

@@ -66,8 +66,8 @@ def leader():
     while time.monotonic() < deadline:
         said = lab.matriarch("status", MANIFEST, allowed=(0, 1))[1]
         found = re.search(r"(?m)^(postgres-\d) +(node-\d) +leader", said)
-        if found and "sync standby" in said and said.count("streaming") == 2 and not lab.has_plan(MANIFEST):
-            return found[1], found[2], re.search(r"(?m)^(postgres-\d) +\S+ +sync standby", said)[1]
+        if found and "quorum standby" in said and said.count("streaming") == 2 and not lab.has_plan(MANIFEST):
+            return found[1], found[2], re.search(r"(?m)^(postgres-\d) +\S+ +quorum standby", said)[1]
         time.sleep(1)
     raise BenchError(f"the cluster did not settle:\n{said}")
 

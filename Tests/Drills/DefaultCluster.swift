@@ -60,7 +60,7 @@ enum DefaultCluster {
     static func waitUntilHealthy(members: Int = 3) throws {
         try Lab.until("the cluster is healthy and has a synchronous standby", within: 300) {
             try Lab.isHealthy(members: members)
-                && Lab.cluster().values.contains { $0.role == "sync_standby" }
+                && Lab.cluster().values.contains { $0.role.hasSuffix("_standby") }
         }
     }
 

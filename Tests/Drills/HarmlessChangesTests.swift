@@ -33,7 +33,6 @@ extension LabTests {
                 "kind: Cluster\n": "kind: Cluster\ndnsName: all.lab.example\n",
                 "backups:\n":
                     "backups:\n  retention: 30 days\n  rpo: 30s\n  incrementals: 3\n  source: replica\n  limits: { bandwidth: 50MiB }\n",
-                "synchronous: true": "synchronous: { mode: quorum }",
             ],
             [
                 "etcd:\n": "etcd:\n  environment: { TZ: UTC }\n",

@@ -75,7 +75,7 @@ final class Staging {
     /// Patroni's default may lose what a leader that nobody else reaches confirms.
     private static func synchronous(_ manifest: Manifest) throws -> Manifest {
         try manifest.replacing(
-            "  configuration:\n", "  configuration:\n    synchronous_mode: true\n")
+            "synchronous_mode: false", "synchronous_mode: true")
     }
 
     /// For faults that outlast any patience.

@@ -14,7 +14,7 @@ package enum Recovery: String, CaseIterable, Sendable {
         switch self {
         case .fast:
             Times(
-                ttl: .seconds(20), loopWait: .seconds(5), retryTimeout: .seconds(5),
+                ttl: .seconds(20), loopWait: .seconds(2), retryTimeout: .seconds(6),
                 startsLeader: true)
         case .balanced: Times(ttl: .seconds(30), loopWait: .seconds(10), retryTimeout: .seconds(10))
         case .calm:
@@ -51,6 +51,6 @@ package enum Recovery: String, CaseIterable, Sendable {
 }
 
 extension Rollout {
-    /// For HAProxy and the pooler. Without the key, Patroni keeps what it has.
+    /// For HAProxy and the pooler. There is no preset if the manifest declares only Patroni's own timeouts.
     var recoveryTimes: Recovery.Times { (recovery ?? .balanced).times }
 }

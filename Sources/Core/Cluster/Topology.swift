@@ -10,6 +10,8 @@ package struct Topology: Hashable, Sendable {
     package var kept: [ServiceName: FixedAtCreation] = [:]
     /// Whether a member's existing container was created without the fence.
     var hasUnfencedMember = false
+    /// Whether the only member runs without the sysctls, which are not worth an outage.
+    var omitsMemberSysctls = false
     var memberParameters: [MemberName: MemberParameters] = [:]
     /// Running containers that stay open to others, until `--accept close-ports`.
     package var exposures: [ContainerAddress: Exposure] = [:]

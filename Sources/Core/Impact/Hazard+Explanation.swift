@@ -52,7 +52,7 @@ extension Hazard {
             (
                 "Either only one member will have the data, so there is no failover, or synchronous"
                     + " replication ends, so a failover can lose confirmed commits.",
-                "Take a backup, or keep `postgres.synchronous`."
+                "Take a backup, or do not set `postgres.synchronous: false`."
             )
         case .closePorts:
             (

@@ -39,6 +39,8 @@ extension SettingRule.Table {
         "temp_file_limit": .lowering(.lowerLimits, "large queries are canceled", unlimited: -1),
         "hot_standby_feedback": .switching(
             to: false, .lowerLimits, "long queries on replicas may be canceled"),
+        "wal_sender_timeout": .lowering(
+            .lowerLimits, "a replication client that stalls is disconnected sooner", unlimited: 0),
         "timezone TimeZone": .changing(
             .changedBehavior,
             "sessions without a time zone of their own read and print times differently"),
@@ -64,6 +66,10 @@ extension SettingRule.Table {
             .raising(.reducedProtection, "a failover can lose more commits"),
             .lowering(.reducedProtection, "fewer replicas qualify for a failover")),
         "ttl": .raising(.reducedProtection, "a failover takes longer"),
+        "primary_start_timeout": .either(
+            .raising(.reducedProtection, "a crashed leader is replaced later"),
+            .lowering(
+                .changedBehavior, "a crashed leader has less time to recover before a failover")),
         "retry_timeout": .lowering(
             .reducedProtection, "a shorter outage of etcd demotes the leader"),
         "failsafe_mode": .switching(

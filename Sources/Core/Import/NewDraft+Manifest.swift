@@ -63,7 +63,8 @@ extension NewDraft {
         let parameters =
             sizing.parameters + (features.hasSupabase ? [.init("wal_level", "logical")] : [])
         let fields: [ManifestTree.Field?] = [
-            image(NewManifest.images.postgres), .init("database", database),
+            image(NewManifest.images.postgres), .init("version", NewManifest.majorVersion),
+            .init("database", database),
             .init("replicas", min(nodes.count, 3) - 1), synchronous,
             ports([("postgres", 5433), ("patroni", 8008)]),
             .init("databases", [.init(database, line: [.init("owner", owner)])]),
@@ -98,29 +99,25 @@ extension NewDraft {
 
     private var isDistant: Bool { features.usesPublicAddresses || Set(features.zones).count > 1 }
 
-    private var isSynchronous: Bool { nodes.count > 2 && !features.isAsynchronous }
-
-    /// In quorum mode, a commit waits for the nearest replica instead of the one that Patroni has chosen.
+    /// The key is written even with its default value, because users should see the choice.
     private var synchronous: ManifestTree.Field? {
-        guard isSynchronous else { return nil }
+        guard nodes.count > 1 else { return nil }
         return .init(
-            key: "synchronous",
-            value: isDistant ? .line([.init("mode", "quorum")]) : .literal("true"),
+            key: "synchronous", value: .literal("\(!features.isAsynchronous)"),
             comments: [
-                "Each commit waits for a replica, so that a failover loses no confirmed commit."
+                features.isAsynchronous
+                    ? "A failover can lose the most recent commits."
+                    : "Each commit waits for a replica, so that a failover loses no confirmed commit."
             ])
     }
 
     /// States the choice of the replication mode.
     var replicationNote: String? {
-        guard isSynchronous else {
-            return nodes.count > 1
-                ? "replication is asynchronous, so a failover can lose the most recent commits"
-                : nil
-        }
-        return
-            "each commit waits for \(isDistant ? "the nearest replica (quorum mode)" : "a replica"), so that a failover"
-            + " loses no confirmed commit. To decline, add --asynchronous"
+        guard nodes.count > 1 else { return nil }
+        return features.isAsynchronous
+            ? "replication is asynchronous, so a failover can lose the most recent commits"
+            : "each commit waits for \(nodes.count > 2 ? "a replica" : "the replica while that is available"), so that"
+                + " a failover loses no confirmed commit. To decline, add --asynchronous"
     }
 
     private func haproxy(on nodes: [String]) -> ManifestTree.Field {

@@ -7,7 +7,7 @@ package struct NewFeatures: Sendable {
     /// The bucket for Supabase's uploads; `nil` puts them beside the backups.
     package var uploads: Storage?
     package var hasSupabase = false
-    /// Declines synchronous replication, which is otherwise chosen where there are two replicas.
+    /// Declines synchronous replication, which is otherwise chosen where there is a replica.
     package var isAsynchronous = false
     package var dnsName: String?
     /// The zone of each server, in their order; empty for none.

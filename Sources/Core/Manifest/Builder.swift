@@ -24,6 +24,8 @@ struct Builder {
             services: supabase() + services(), rollout: rollout(root["rollout"]),
             secretsFile: root["secretsFile"].text, dnsName: root["dnsName"].text)
         desired.adaptPartsToNetwork()
+        let synchronous = root["postgres"]["synchronous"]
+        desired.addFailoverDefaults(isSynchronous: synchronous.isMapping ? true : synchronous.bool)
         for part in desired.components.all { part.add(to: &desired.postgres) }
         return desired
     }
@@ -87,10 +89,9 @@ struct Builder {
             maxLag: view["maxLag"].bytes ?? Rollout().maxLag,
             stepTimeout: view["stepTimeout"].duration ?? Rollout().stepTimeout,
             preferredLeader: view["preferredLeader"].text.map(MemberName.init),
-            recovery: recovery, preferredZone: view["preferredZone"].text)
+            recovery: view["failover"].text.flatMap(Recovery.init),
+            preferredZone: view["preferredZone"].text)
     }
-
-    var recovery: Recovery? { root["rollout"]["failover"].text.flatMap(Recovery.init) }
 }
 
 /// What many blocks have.

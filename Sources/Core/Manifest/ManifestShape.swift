@@ -176,7 +176,7 @@ enum ManifestShape {
         Key(
             "failover", .words(Recovery.allCases.map(\.rawValue)),
             "How quickly the cluster fails over when the leader stops responding. A faster setting causes more"
-                + " unnecessary failovers. If omitted, Patroni's timeouts are left unchanged."
+                + " unnecessary failovers. Default: fast, or balanced across zones or public addresses."
         ),
     ])
 

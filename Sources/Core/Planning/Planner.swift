@@ -181,6 +181,10 @@ extension Topology {
         hasUnfencedMember = members.contains {
             observed.container($0.address)?.mounts.hasFence == false
         }
+        omitsMemberSysctls =
+            members.count == 1
+            && observed.container(members[0].address).map { ($0.options?.sysctls ?? [:]).isEmpty }
+                == true
         memberParameters = MemberParameters.all(self, observed)
         encryption = Encryption(desired, observed)
     }

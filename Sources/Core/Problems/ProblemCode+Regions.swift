@@ -77,7 +77,7 @@ extension ProblemCode {
             the measured round trips. The replica's disk adds to that time.
             """,
         remedy: """
-            If that is too slow, use `synchronous: quorum`, which waits for the nearest replica.
+            If that is too slow, use the default mode, which waits for the nearest replica.
             """)
 
     static let checkZoneLoss = Self(

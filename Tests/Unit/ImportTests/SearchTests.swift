@@ -321,7 +321,7 @@ import Testing
     }
 
     @Test(
-        "init chooses synchronous replication where there are two replicas, unless it is declined")
+        "init chooses synchronous replication where there is a replica, unless it is declined")
     func synchronous() throws {
         func mode(_ count: Int, zones: [String] = [], declined: Bool = false) throws -> JSONValue? {
             var features = NewFeatures()
@@ -330,9 +330,9 @@ import Testing
             return ManifestDecoder.decode(Array(text.utf8), file: "cluster.yaml").clusters.first?
                 .postgres.configuration["synchronous_mode"]
         }
-        #expect(try mode(3) == .bool(true))
+        #expect(try [mode(2), mode(3)] == [.string("quorum"), .string("quorum")])
         #expect(try mode(3, zones: ["a", "b", "c"]) == .string("quorum"))
-        #expect(try [mode(2), mode(3, declined: true)] == [nil, nil])
+        #expect(try [mode(1), mode(3, declined: true)] == [.bool(false), .bool(false)])
     }
 
     @Test("the pooler that a new manifest offers must work once it is no comment any more")

@@ -105,8 +105,9 @@ struct ManifestTests {
                 pinned("postgres-3", 5434, 8010),
             ])
         #expect(
-            cluster.postgres.configuration.canonicalText
-                == #"{"postgresql":{"parameters":{"max_connections":200,"wal_level":"logical"}},"ttl":30}"#
+            cluster.postgres.configuration["ttl"] == .int(30)
+                && cluster.postgres.parameter("max_connections") == .int(200)
+                && cluster.postgres.parameter("wal_level") == .string("logical")
         )
         #expect(cluster.haproxy == HAProxy(image: ImageReference("haproxy:3.0"), nodes: ["hil-1"]))
         #expect(

@@ -65,34 +65,6 @@ struct ValueTests {
         #expect(throws: (any Error).self) { try YAMLText.parse(Array("a: [".utf8)).get() }
     }
 
-    @Test("Synchronous modes are Patroni's settings, and each takes back what another set")
-    func synchronous() throws {
-        let forms = [
-            "true": #"{"synchronous_mode":true,"synchronous_mode_strict":false}"#,
-            "false": #"{"synchronous_mode":false,"synchronous_mode_strict":false}"#,
-            "{ mode: on }": #"{"synchronous_mode":true,"synchronous_mode_strict":false}"#,
-            "{ mode: strict, nodeCount: 2 }":
-                #"{"synchronous_mode":true,"synchronous_mode_strict":true,"#
-                + #""synchronous_node_count":2}"#,
-            "{ mode: quorum }": #"{"synchronous_mode":"quorum","synchronous_mode_strict":false}"#,
-        ]
-        let manifest = try Files.text("manifests/lab-three.yaml")
-        for (form, expected) in forms {
-            let text = manifest.replacing("    ttl: 20\n", with: "")
-                .replacing("    loop_wait: 5\n", with: "")
-                .replacing("    retry_timeout: 5\n", with: "")
-                .replacing(
-                    "    postgresql:\n"
-                        + "      parameters: { max_connections: 100, wal_level: logical }\n",
-                    with: ""
-                )
-                .replacing("  configuration:\n", with: "  synchronous: \(form)\n")
-            let decoded = ManifestDecoder.decode(Array(text.utf8), file: "m")
-            #expect(
-                decoded.clusters.first?.postgres.configuration.canonicalText == expected, "\(form)")
-        }
-    }
-
     @Test(
         "Patroni takes the times of each recovery, and a manifest's own win",
         arguments: Recovery.allCases)

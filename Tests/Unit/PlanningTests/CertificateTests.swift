@@ -23,6 +23,7 @@ struct CertificateTests {
             world.secrets.values["authority"] = Secret("s3cret-of-the-authority-0123456789")
         }
         world.secrets = world.secrets.withAuthority(for: world.desired)
+        world.desired.postgres.configuration = .object(["ttl": .int(30)])
         world.observed = Observed(empty: world.desired.nodes)
         for node in world.desired.nodes {
             world.change(node.name) { (shown: inout ObservedNode) in

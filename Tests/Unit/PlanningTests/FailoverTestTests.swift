@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The plan and the result of verify --failover") struct FailoverTestTests {
     private static let synchronous = """
-        applied: { postgres: { synchronous: true } }
+        applied: { postgres: { configuration: { synchronous_mode: true } } }
         seen: { postgres-2: { role: syncStandby } }
         """
 
@@ -66,7 +66,7 @@ import Testing
     @Test("in strict mode, it refuses if the new leader would have no standby")
     func strictMode() throws {
         let strict =
-            "applied: { postgres: { replicas: 1, members: { postgres-3: null }, synchronous: { mode: strict } } }"
+            "applied: { postgres: { replicas: 1, members: { postgres-3: null }, configuration: { synchronous_mode: true, synchronous_mode_strict: true } } }"
         let look = try look(strict, "seen: { postgres-2: { role: syncStandby } }")
         let refusal = #expect(throws: ProcedureRefusal.self) { try FailoverTestPlan(look) }
         #expect(refusal?.text.contains("strict synchronous mode") == true)

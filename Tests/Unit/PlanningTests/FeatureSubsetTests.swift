@@ -49,7 +49,7 @@ private enum Feature: CaseIterable {
                 accessKey: { secret: access-key }
                 secretKey: { secret: secret-key }
             """
-        case .synchronous: "postgres: { synchronous: true }"
+        case .synchronous: "postgres: { configuration: { synchronous_mode: null } }"
         }
     }
 
@@ -57,7 +57,7 @@ private enum Feature: CaseIterable {
         switch self {
         case .tls, .pooler, .firewall, .backups: "\(self): null"
         case .roles: "postgres: { roles: null }"
-        case .synchronous: "postgres: { synchronous: null }"
+        case .synchronous: "postgres: { configuration: { synchronous_mode: false } }"
         }
     }
 }

@@ -107,9 +107,10 @@ struct EarlierFilesTests {
 
     /// The steps that this version plans for a cluster that a release left. CHANGELOG.md explains each.
     private static let upgradeSteps: [String: [StepID]] = [
-        // The backup scripts are replaced, HAProxy gets faster keepalives, and the members get the fence.
+        // The backup scripts are replaced, Patroni gets the failover defaults, HAProxy gets faster keepalives, and the
+        // members get the fence.
         "cd3f5436": [
-            "write:node-1", "write:node-2", "write:node-3", "reload:haproxy@node-1",
+            "write:node-1", "write:node-2", "write:node-3", "configure", "reload:haproxy@node-1",
             "reload:haproxy@node-2", "reload:haproxy@node-3", "recreate:postgres-2",
             "recreate:postgres-3", "checkpoint:postgres-1", "switchover:postgres-2",
             "recreate:postgres-1",

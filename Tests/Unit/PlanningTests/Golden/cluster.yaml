@@ -18,5 +18,5 @@ postgres:
     postgres-1: { node: node-1, ports: { postgres: 5432, patroni: 8008 } }
     postgres-2: { node: node-2, ports: { postgres: 5432, patroni: 8008 } }
     postgres-3: { node: node-3, ports: { postgres: 5432, patroni: 8008 } }
-  configuration: { ttl: 30 }
+  configuration: { ttl: 30, synchronous_mode: false }
 haproxy: { image: "haproxy:3.0", nodes: [node-1, node-2, node-3] }

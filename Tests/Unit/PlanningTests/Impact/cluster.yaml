@@ -24,7 +24,6 @@ postgres:
   image: spilo-17:4.0-p2
   database: shop
   replicas: 2
-  synchronous: true
   members: { postgres-1: { node: a }, postgres-2: { node: b } }
   configuration: { postgresql: { parameters: { wal_level: logical } } }
   databases: { shop: { owner: app }, crm: {} }

@@ -62,6 +62,7 @@ services:
         source: "postgres-1"
         target: "/home/postgres/pgdata"
       - { type: bind, source: "./fence/run", target: "/etc/service/fence/run", read_only: true }
+      - { type: bind, source: "./fence/run", target: "/usr/lib/python3/dist-packages/usercustomize.py", read_only: true }
     labels:
       "matriarch.cluster": "gardenos-dev-cluster"
     healthcheck:
@@ -73,6 +74,7 @@ services:
     shm_size: 268435456
     stop_grace_period: 300s
     logging: { driver: json-file, options: { max-size: "50m", max-file: "3" } }
+    sysctls: { net.ipv4.tcp_retries2: 5 }
   "postgres-2":
     image: "ghcr.io/zalando/spilo-17:4.0-p3"
     hostname: "postgres-2"
@@ -93,6 +95,7 @@ services:
         source: "postgres-2"
         target: "/home/postgres/pgdata"
       - { type: bind, source: "./fence/run", target: "/etc/service/fence/run", read_only: true }
+      - { type: bind, source: "./fence/run", target: "/usr/lib/python3/dist-packages/usercustomize.py", read_only: true }
     labels:
       "matriarch.cluster": "gardenos-dev-cluster"
     healthcheck:
@@ -104,6 +107,7 @@ services:
     shm_size: 268435456
     stop_grace_period: 300s
     logging: { driver: json-file, options: { max-size: "50m", max-file: "3" } }
+    sysctls: { net.ipv4.tcp_retries2: 5 }
   "postgres-3":
     image: "ghcr.io/zalando/spilo-17:4.0-p3"
     hostname: "postgres-3"
@@ -124,6 +128,7 @@ services:
         source: "postgres-3"
         target: "/home/postgres/pgdata"
       - { type: bind, source: "./fence/run", target: "/etc/service/fence/run", read_only: true }
+      - { type: bind, source: "./fence/run", target: "/usr/lib/python3/dist-packages/usercustomize.py", read_only: true }
     labels:
       "matriarch.cluster": "gardenos-dev-cluster"
     healthcheck:
@@ -135,6 +140,7 @@ services:
     shm_size: 268435456
     stop_grace_period: 300s
     logging: { driver: json-file, options: { max-size: "50m", max-file: "3" } }
+    sysctls: { net.ipv4.tcp_retries2: 5 }
   "rest":
     image: "postgrest/postgrest:v14.5"
     restart: unless-stopped

@@ -63,6 +63,7 @@ services:
         source: "postgres-2"
         target: "/home/postgres/pgdata"
       - { type: bind, source: "./fence/run", target: "/etc/service/fence/run", read_only: true }
+      - { type: bind, source: "./fence/run", target: "/usr/lib/python3/dist-packages/usercustomize.py", read_only: true }
     labels:
       "matriarch.cluster": "gardenos-dev-cluster"
     healthcheck:
@@ -74,6 +75,7 @@ services:
     shm_size: 268435456
     stop_grace_period: 300s
     logging: { driver: json-file, options: { max-size: "50m", max-file: "3" } }
+    sysctls: { net.ipv4.tcp_retries2: 5 }
 volumes:
   "etcd-2": {}
   "postgres-2": {}

@@ -49,7 +49,7 @@ extension Builder {
 
     func tags(_ view: View) -> [String: JSONValue] { object(view["tags"]).object ?? [:] }
 
-    /// Patroni's dynamic configuration with what `synchronous`, `slots` and `rollout.recovery` stand for in it.
+    /// Patroni's dynamic configuration with what `synchronous` and `slots` stand for in it.
     private func configuration(_ view: View) -> JSONValue {
         var fields = object(view["configuration"]).object ?? [:]
         for (key, value) in Self.synchronous(view["synchronous"]) { fields[key] = value }
@@ -57,22 +57,16 @@ extension Builder {
         if slots != .object([:]) {
             fields["slots"] = (fields["slots"] ?? .null).merged(with: slots)
         }
-        // What a person wrote there wins, and so does a null.
-        for (key, seconds) in recovery?.settings ?? [:] where fields[key] == nil {
-            fields[key] = .int(Int64(seconds))
-        }
         return .object(fields)
     }
 
-    /// Each form sets the strictness, too, so that a change of mode takes back what it set before.
+    /// The settings of a named mode, which include the strictness. `FailoverDefaults` chooses the others.
     static func synchronous(_ view: View) -> [String: JSONValue] {
-        guard view.isPresent else { return [:] }
-        let mode = view["mode"].text
-        let isOn = JSONValue.bool(mode != nil || view.bool == true)
-        var fields = [
-            "synchronous_mode": mode == "quorum" ? .string("quorum") : isOn,
-            "synchronous_mode_strict": .bool(mode == "strict"),
-        ]
+        var fields: [String: JSONValue] = [:]
+        if let mode = view["mode"].text {
+            fields["synchronous_mode"] = mode == "quorum" ? .string("quorum") : .bool(true)
+            fields[StrictMode.ofPatroni] = .bool(mode == "strict")
+        }
         fields["synchronous_node_count"] = view["nodeCount"].int.map { .int(Int64($0)) }
         return fields
     }

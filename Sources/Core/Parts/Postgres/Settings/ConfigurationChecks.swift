@@ -10,8 +10,9 @@ extension Checks {
         numbers(view, path)
         failoverSettings()
         delayOfReplicas(view, path)
-        for (key, _) in Builder.synchronous(root["postgres"]["synchronous"])
-        where view[key].isPresent {
+        let synchronous = root["postgres"]["synchronous"]
+        for key in Set(Builder.synchronous(synchronous).keys).union(["synchronous_mode"])
+        where synchronous.isPresent && view[key].isPresent {
             error(
                 view[key].keyMark, "\(path).\(key) is also set by postgres.synchronous",
                 expected: "only one of the two")

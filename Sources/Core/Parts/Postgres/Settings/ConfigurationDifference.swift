@@ -15,6 +15,8 @@ package enum ConfigurationDifference {
         for (name, value) in fields {
             switch (shown[name], value) {
             case (nil, .null): continue
+            // Patroni's default, which every asynchronous manifest stands for.
+            case (nil, .bool(false)) where name.hasPrefix("synchronous_mode"): continue
             case (nil, .object(let inner)) where inner.values.allSatisfy({ $0 == .null }): continue
             case (nil, _): changed[name] = value
             case (let old?, _):

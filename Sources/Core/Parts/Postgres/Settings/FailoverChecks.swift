@@ -29,11 +29,15 @@ extension Checks {
                 view["pause"].mark, "\(path).pause turns automatic failover off",
                 hint: "set it to false when the maintenance is over")
         }
+        let image = desired.postgres.image
+        if view["failsafe_mode"].bool == true, image.isSpilo(before: [4, 1]) {
+            warn(
+                view["failsafe_mode"].mark,
+                "\(path).failsafe_mode is unreliable with the Patroni of \(image), which can demote the leader when etcd fails",
+                hint: "use Spilo 4.1 or later")
+        }
         tagsOfAllMembers("nofailover", "failover_priority", prevent: "be promoted")
-        let mode =
-            Builder.synchronous(root["postgres"]["synchronous"])["synchronous_mode"]
-            ?? view["synchronous_mode"].json
-        if let mode, Rules.synchronousStandbys(.object(["synchronous_mode": mode])) > 0 {
+        if Rules.synchronousStandbys(desired.postgres.configuration) > 0 {
             tagsOfAllMembers("nosync", "sync_priority", prevent: "become a synchronous standby")
         }
     }

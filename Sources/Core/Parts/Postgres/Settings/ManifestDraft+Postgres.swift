@@ -46,14 +46,15 @@ extension ManifestDraft {
                     "volumes",
                     items: volumes(
                         of: places,
-                        besides: [Spilo.paths.volume, Backups.folder, Fence.mount.target])),
+                        besides: [Spilo.paths.volume, Backups.folder] + Fence.mounts.map(\.target))),
                 disk(of: places) { DataPlace.memberMount(of: $0.container).map { "\($0.source)" } }
                     .map { .init("dataPath", $0) },
                 disk(of: places) { FixedAtCreation.logVolume($0.container.service) }
                     .map { .init("walPath", $0) },
                 isOpen(places, at: ContainerPort.patroni)
                     ? .init(key: "exposePatroni", value: .literal("true")) : nil,
-                fence(of: places), .init("tags", optional: common.tags), configuration(),
+                fence(of: places), .init("tags", optional: common.tags),
+                declinedSynchronous(members: places.count), configuration(),
                 localSettings(of: places),
             ] as [ManifestTree.Field?]
         return .init("postgres", (fields + catalogBlocks(main: main, places)).compactMap(\.self))

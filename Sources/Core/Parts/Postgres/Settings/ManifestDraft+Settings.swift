@@ -23,14 +23,32 @@ extension ManifestDraft {
             let others = slots.filter { !MaintenanceSlots.has($0.value) }
             if others.count < slots.count { settings[key] = others.isEmpty ? nil : .object(others) }
         }
-        // Without a null, the recovery would set a time that Patroni was never told.
-        for key in (recovery?.settings ?? [:]).keys where settings[key] == nil {
-            settings[key] = .null
+        // Without a null, a default would set what the cluster does not have.
+        let hasTiming = FailoverDefaults.timingKeys.contains { settings[$0] != nil }
+        for key in FailoverDefaults.timingKeys where recovery != nil || !hasTiming {
+            settings[key] = settings[key] ?? .null
         }
+        var postgresql = settings["postgresql"]?.object ?? [:]
+        postgresql["parameters"] = .object(
+            FailoverDefaults.keepalives.mapValues { _ in .null }
+                .merging(postgresql["parameters"]?.object ?? [:]) { $1 })
+        settings["postgresql"] = .object(postgresql)
         return .init(
             "configuration",
             optional: plain(
                 settings, "postgres.configuration", left: "The cluster keeps the setting"))
+    }
+
+    /// A cluster that was never told a mode is asynchronous, which a manifest has to say.
+    func declinedSynchronous(members: Int) -> ManifestTree.Field? {
+        guard members > 1, let settings = observed.configuration?.value?.object,
+            settings["synchronous_mode"] == nil
+        else { return nil }
+        return .init(
+            key: "synchronous", value: .literal("false"),
+            comments: [
+                "A failover can lose the most recent commits. Remove this key to prevent that."
+            ])
     }
 
     /// Without texts that have a secret in them.

@@ -80,13 +80,17 @@ extension ManifestShape {
                     .object(
                         ObjectShape(keys: [
                             Key(
-                                "mode", .words(["on", "quorum", "strict"]), isRequired: true,
-                                "strict refuses writes without a synchronous replica."),
+                                "mode", .words(["on", "quorum", "strict"]),
+                                "One of Patroni's modes, instead of the safest. With on and quorum, commits"
+                                    + " continue while no replica is available."),
                             Key(
                                 "nodeCount", .integer(1...63),
                                 "The number of synchronous replicas. Default: 1."),
                         ])),
-                ]), "Synchronous replication, in Patroni's dynamic configuration."),
+                ]),
+                "Whether each commit waits for a replica. Default: true if the cluster has replicas, which"
+                    + " means quorum commit, and with two or more replicas no commit without a copy."
+            ),
             Key(
                 "fence", .boolean,
                 "Stop a leader whose Patroni hangs or has crashed, before a replica is promoted."

@@ -32,10 +32,13 @@ extension Postgres {
         }.first?.value
     }
 
-    /// Parameters that it declares, in small letters, as far as they can be ones.
+    /// Parameters that it declares, in small letters, as far as they can be ones. Defaults are left out, so that a
+    /// leader that is too busy to answer does not leave every cluster partly checked.
     var parameterNames: [String] {
         let names = [configuration, spiloConfiguration].flatMap {
-            ($0["postgresql"]?["parameters"]?.object ?? [:]).filter { $0.value != .null }.keys
+            ($0["postgresql"]?["parameters"]?.object ?? [:]).filter {
+                $0.value != .null && $0.value != FailoverDefaults.fastParameters[$0.key]
+            }.keys
         }
         return Set(names.map { $0.lowercased() }).filter {
             !$0.isEmpty && $0.utf8.count < 64 && $0.utf8.areLettersDigits(or: "_.")
@@ -93,7 +96,7 @@ extension Situation {
     fileprivate func settledParameters(of leader: MemberName) -> [String: JSONValue] {
         func parameters(_ configuration: JSONValue?) -> [String: JSONValue] {
             (configuration?["postgresql"]?["parameters"]?.object ?? [:]).filter {
-                $0.value != .null
+                $0.value != .null && $0.value != FailoverDefaults.fastParameters[$0.key]
             }
         }
         let live = parameters(observed.configuration?.value)

@@ -45,8 +45,8 @@ extension ContainerBuilder {
                     source: .volume(FixedAtCreation.logVolume(service)),
                     target: Spilo.paths.walVolume))
         }
-        if topology.mountsFence { data.append(Fence.mount) }
-        return ContainerSpec(
+        if topology.mountsFence { data += Fence.mounts }
+        var spec = ContainerSpec(
             service: service, node: member.node, role: .postgres(member.name), image: image,
             hostname: member.name.rawValue, environment: environment,
             mounts: data + postgres.volumes, folders: kept.folders,
@@ -55,6 +55,8 @@ extension ContainerBuilder {
             // Postgres may need minutes to end its sessions and write its last checkpoint.
             stopGracePeriod: .seconds(300), chosen: chosen(for: member),
             serviceInCompose: member.pin?.service)
+        if !topology.omitsMemberSysctls { spec.options.sysctls = FailoverDefaults.sysctls }
+        return spec
     }
 
     /// Everything that the manifest does not say of this member.

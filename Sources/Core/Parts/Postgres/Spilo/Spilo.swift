@@ -104,4 +104,10 @@ extension ImageReference {
 
     /// Whether the name is that of Zalando's own image or of a mirror: `spilo-17` with any tag.
     var isPlainSpilo: Bool { versionInName.map { name == "spilo-\($0)" } ?? false }
+
+    /// Whether the tag shows that this is an earlier release of Spilo.
+    func isSpilo(before release: [Int]) -> Bool {
+        guard isPlainSpilo, let tag, tag.first?.isNumber == true else { return false }
+        return !tag.isVersion(since: release)
+    }
 }

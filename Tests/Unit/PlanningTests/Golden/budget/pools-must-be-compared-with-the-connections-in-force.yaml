@@ -19,5 +19,5 @@ plan: |
 applied: { pooler: { image: "edoburu/pgbouncer:v1.26.1-p0", nodes: [node-1, node-2, node-3] } }
 seen:
   node-1 node-2 node-3: { memory: 64GiB }
-  configuration: { postgresql: null }
+  configuration: { postgresql: { parameters: { max_connections: null } } }
 plan: nothing

@@ -11,7 +11,7 @@ details: |
     if cluster_settled
     if nothing_under_way node=node-2 service=postgres-2
     if nothing_under_way node=node-3 service=postgres-3
-    until configuration_holds configuration={"slots":{"cdc":{"database":"crm","plugin":"pgoutput","type":"logical"}},"ttl":30}
+    until configuration_holds configuration={"postgresql":{"parameters":{"tcp_keepalives_count":4,"tcp_keepalives_idle":5,"tcp_keepalives_interval":3}},"slots":{"cdc":{"database":"crm","plugin":"pgoutput","type":"logical"}},"synchronous_mode":false,"ttl":30}
 ---
 manifest:
   postgres:
@@ -35,13 +35,15 @@ plan: |
 applied: {}
 manifest:
   postgres:
-    configuration: { slots: { cdc: { type: logical, database: crm, plugin: pgoutput } } }
+    configuration:
+      { synchronous_mode: true, slots: { cdc: { type: logical, database: crm, plugin: pgoutput } } }
 seen: { configuration: { synchronous_mode: true, synchronous_mode_strict: true } }
 plan: |
   [] -> #1 configure, outage, hazard outage, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts PostgreSQL on all replicas, possibly at the same time; synchronous_mode_strict: writes are blocked while Patroni restarts all replicas
   impact: reduced protection: until a consumer reads it, the slot cdc retains WAL without a limit; set max_slot_wal_keep_size
-  note: [not-in-manifest] configuration: Patroni keeps these settings, which the manifest does not declare: synchronous_mode = true, synchronous_mode_strict = true. To remove a setting, set it to null under postgres.configuration
+  note: [not-in-manifest] configuration: Patroni keeps these settings, which the manifest does not declare: synchronous_mode_strict = true. To remove a setting, set it to null under postgres.configuration
 ---
+manifest: { postgres: { configuration: { synchronous_mode: false } } }
 seen: { configuration: { synchronous_mode: false }, node-3: no route to host }
 plan: |
   [] -> #1 configure, replicaRestart, configuration.slots.cdc.database (not set) → "crm"; configuration.slots.cdc.plugin (not set) → "pgoutput"; configuration.slots.cdc.type (not set) → "logical"; to copy logical slots, Patroni restarts PostgreSQL on all replicas, possibly at the same time

@@ -1,7 +1,6 @@
-applied: { postgres: { replicas: 1, members: { postgres-3: null } } }
+applied: { postgres: { replicas: 1, members: { postgres-3: null }, configuration: { synchronous_mode: true, synchronous_mode_strict: true } } }
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 seen:
-  configuration: { synchronous_mode: true, synchronous_mode_strict: true }
   postgres-2: { role: syncStandby }
 only: [recreate, switchover]
 plan: |
@@ -9,10 +8,9 @@ plan: |
   [] -> #2 switchover:postgres-2, writePause, postgres-1 is the leader and must be recreated
   [2] -> #3 recreate:postgres-1, outage, hazard outage, image ghcr.io/zalando/spilo-17:4.0-p2 → ghcr.io/zalando/spilo-17:4.0-p3; synchronous_mode_strict: writes are blocked while the only standby is down
 ---
-applied: {}
+applied: { postgres: { configuration: { synchronous_mode: true, synchronous_mode_strict: true } } }
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 seen:
-  configuration: { synchronous_mode: true, synchronous_mode_strict: true }
   postgres-2: { role: syncStandby }
 only: [recreate, switchover]
 plan: |

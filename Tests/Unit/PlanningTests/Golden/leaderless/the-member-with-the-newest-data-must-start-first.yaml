@@ -35,7 +35,7 @@ plan: |
   [1] -> #2 start:postgres-3, its container has exited
 ---
 # In synchronous mode, Patroni may refuse to promote the first member, so the others wait only until it runs.
-applied: { postgres: { synchronous: true } }
+applied: { postgres: { configuration: { synchronous_mode: true } } }
 seen:
   postgres-1 postgres-2 postgres-3: exited
   data@postgres-1 data@postgres-2 data@postgres-3: 100

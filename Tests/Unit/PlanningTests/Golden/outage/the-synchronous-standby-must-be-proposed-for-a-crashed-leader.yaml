@@ -1,5 +1,5 @@
 # Both replicas had the same WAL, and status proposed the first one by name.
-applied: { postgres: { synchronous: true } }
+applied: { postgres: { configuration: { synchronous_mode: true } } }
 seen:
   node-1: { freeSpace: 0, diskSize: 15GiB }
   postgres-1: { state: crashed }

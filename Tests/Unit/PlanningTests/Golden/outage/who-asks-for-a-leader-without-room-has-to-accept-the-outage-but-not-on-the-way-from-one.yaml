@@ -11,7 +11,7 @@ plan: |
   impact: data lost: data is deleted or replaced
   alarm: writes are failing because the disk on node-1 is full
 ---
-applied: { postgres: { synchronous: true } }
+applied: { postgres: { configuration: { synchronous_mode: true } } }
 seen:
   node-1: { freeSpace: 0, diskSize: 15GiB }
   postgres-3: { isSyncStandby: true }
@@ -22,7 +22,7 @@ plan: |
   alarm: writes are failing because the disk on node-1 is full
 ---
 # The switchover follows the step that turns synchronous mode off.
-manifest: { postgres: { synchronous: false, image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
+manifest: { postgres: { configuration: { synchronous_mode: false }, image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 command: apply
 plan: |
   [] -> #1 write:node-1, compose.yaml (differs) → as declared
@@ -47,8 +47,7 @@ plan: |
 # Only the manifest shows that commits do not wait.
 applied:
   postgres:
-    synchronous: true
-    configuration: { postgresql: { parameters: { synchronous_commit: off } } }
+    configuration: { synchronous_mode: true, postgresql: { parameters: { synchronous_commit: off } } }
 seen:
   node-1: { freeSpace: 0, diskSize: 15GiB }
   postgres-3: { isSyncStandby: true }

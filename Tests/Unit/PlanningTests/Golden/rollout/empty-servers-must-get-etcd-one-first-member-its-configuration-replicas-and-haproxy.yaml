@@ -26,7 +26,7 @@ plan: |
   [2,3,4,5,6,7,9,10,11,12,14,15,16,17] -> #19 create:etcd-2@node-2, etcd does not exist yet
   [2,3,4,5,6,7,9,10,11,12,14,15,16,17] -> #20 create:etcd-3@node-3, etcd does not exist yet
   [18,19,20] -> #21 bootstrap:postgres-1, the cluster does not exist yet
-  [21] -> #22 configure, configuration.postgresql.parameters.max_connections (not set) → 200; configuration.ttl (not set) → 30
+  [21] -> #22 configure, configuration.postgresql.parameters.max_connections (not set) → 200; configuration.postgresql.parameters.tcp_keepalives_count (not set) → 4; configuration.postgresql.parameters.tcp_keepalives_idle (not set) → 5; configuration.postgresql.parameters.tcp_keepalives_interval (not set) → 3; configuration.ttl (not set) → 30
   [22] -> #23 restart-postgres:postgres-1, configuration.postgresql.parameters.max_connections (not set) → 200
   [23] -> #24 add:postgres-2, postgres-2 does not exist
   [23] -> #25 add:postgres-3, postgres-3 does not exist

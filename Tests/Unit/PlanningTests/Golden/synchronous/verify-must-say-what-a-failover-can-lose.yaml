@@ -3,7 +3,7 @@ only: ["failover can lose"]
 verify: |
   holds: what a failover can lose: the most recent commits, because replication is asynchronous. To prevent that, set postgres.synchronous: true
 ---
-applied: { postgres: { synchronous: true } }
+applied: { postgres: { configuration: { synchronous_mode: true } } }
 seen: { postgres-1: { postgres: {}, replication: { postgres-2: { state: streaming, syncState: sync } } } }
 only: ["failover can lose"]
 verify: |

@@ -11,7 +11,7 @@ plan: |
   [] -> #3 create:etcd-3@node-3, etcd does not exist yet
   [] -> #4 forget-database:node-1, its data is gone
   [1,2,3,4] -> #5 bootstrap:postgres-1, hazard data-loss, a cluster existed here, but all of its data is missing
-  [5] -> #6 configure, configuration.ttl (not set) → 30
+  [5] -> #6 configure, configuration.postgresql.parameters.tcp_keepalives_count (not set) → 4; configuration.postgresql.parameters.tcp_keepalives_idle (not set) → 5; configuration.postgresql.parameters.tcp_keepalives_interval (not set) → 3; configuration.ttl (not set) → 30
   [6] -> #7 add:postgres-2, postgres-2 does not exist
   [6] -> #8 add:postgres-3, postgres-3 does not exist
   [6] -> #9 database:crm, database crm has not been prepared yet; existing objects and data are kept

@@ -1,6 +1,6 @@
+applied: { postgres: { configuration: { synchronous_mode: true } } }
 manifest: { postgres: { image: "ghcr.io/zalando/spilo-17:4.0-p3" } }
 seen:
-  configuration: { synchronous_mode: true }
   postgres-2: { tags: { nosync: true } }
   postgres-3: { role: syncStandby }
 only: [switchover]
