@@ -21,7 +21,6 @@ world:
   certificates: true
   completed: true
   postgres: { sql: [CREATE DATABASE shop], settings: { archive_mode: "on", archive_timeout: 30s } }
-  patroni: { members: { postgres-2: { sync_standby: true, listed: { role: sync_standby } } } }
 run: sh -c 'matriarch plan cluster.yaml && matriarch status cluster.yaml'
 has: [No changes. shop matches the manifest, shop is healthy, sync standby]
 exit: 0

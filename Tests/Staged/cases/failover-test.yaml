@@ -1,15 +1,14 @@
 # The failover itself runs on the lab: see Tests/Lab/failover-test.
 right: A dry run states the pause, and changes nothing.
-cluster.yaml: { postgres: { synchronous: true } }
+cluster.yaml: {}
 world:
   applied: cluster.yaml
-  patroni: { members: { postgres-2: { sync_standby: true, listed: { role: sync_standby } } } }
 run: matriarch verify cluster.yaml --failover --accept outage --dry-run
-has: [freeze the leader postgres-1, promotes postgres-2, about 20 to 40 s, No confirmed commit is lost]
+has: [freeze the leader postgres-1, promotes postgres-2, about 18 to 30 s, No confirmed commit is lost]
 exit: 0
 ---
 right: With asynchronous replication, the test also needs --accept data-loss.
-cluster.yaml: {}
+cluster.yaml: { postgres: { synchronous: false } }
 world: { applied: cluster.yaml }
 run: matriarch verify cluster.yaml --failover --accept outage --yes
 has: [commits can be lost, --accept data-loss]

@@ -15,7 +15,7 @@ world:
       projects:
         shop: { services: { job: { image: "ghcr.io/zalando/spilo-17:4.0-p3", environment: { SCOPE: shop, SPILO_CONFIGURATION: "authentication: &a <100000 times a>\nb: [<27000 times *a,>]" } } } }
 run: sh -c "ulimit -v 3000000; timeout 60 matriarch status cluster.yaml"
-has: ["^shop is down", "^postgres-2 +b +replica +streaming"]
+has: ["^shop is down", "^postgres-2 +b +(replica|quorum standby) +streaming"]
 exit: 1
 ---
 right: So does a manifest, before anybody has reviewed it.

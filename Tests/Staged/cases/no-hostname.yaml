@@ -45,6 +45,6 @@ world:
                 RESTAPI_CONNECT_ADDRESS: "10.0.0.2:8008"
                 PG_CONNECT_ADDRESS: "10.0.0.2:5432"
 run: matriarch status cluster.yaml
-has: [shop is healthy, postgres-1 is the leader, "postgres-2 +b +replica +streaming", named .* in Patroni]
+has: [shop is healthy, postgres-1 is the leader, "postgres-2 +b +(replica|quorum standby) +streaming", named .* in Patroni]
 lacks: is down
 exit: 0

@@ -22,7 +22,6 @@ world:
   certificates: true
   completed: true
   postgres: { sql: [CREATE DATABASE shop], settings: { archive_mode: "on", archive_timeout: 30s } }
-  patroni: { members: { postgres-2: { sync_standby: true, listed: { role: sync_standby } } } }
 run: |
   sh -c 'rm /run/twin/connections /run/twin/*/execs
   matriarch plan cluster.yaml

@@ -49,7 +49,7 @@ world:
                 RESTAPI_CONNECT_ADDRESS: "10.0.0.2:8008"
                 PG_CONNECT_ADDRESS: "10.0.0.2:5432"
 run: matriarch status cluster.yaml
-has: [pg-1 is the leader, "pg-2 +b +replica +streaming", 2 of 2 members healthy, "etcd-2: { node: b, service: etcd }"]
+has: [pg-1 is the leader, "pg-2 +b +(replica|quorum standby) +streaming", 2 of 2 members healthy, "etcd-2: { node: b, service: etcd }"]
 lacks: [shop is down, writes to no member, docker rm]
 ---
 right: Once the manifest has that, the members are taken over as they run.

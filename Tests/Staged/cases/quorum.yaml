@@ -33,13 +33,13 @@ world:
     config: { synchronous_mode: quorum, synchronous_mode_strict: false }
     members:
       postgres-2: { quorum_standby: true, listed: { role: quorum_standby } }
-      postgres-3: { tags: { sync_priority: 0 } }
+      postgres-3: { quorum_standby: false, tags: { sync_priority: 0 } }
 run: matriarch switchover cluster.yaml --dry-run --to postgres-3
 has: is not a synchronous standby
 lacks: switch over to postgres-3
 ---
 right: With one synchronous standby no other replica takes over.
-cluster.yaml: { postgres: { synchronous: true } }
+cluster.yaml: { postgres: { synchronous: { mode: "on" } } }
 world:
   applied: cluster.yaml
   patroni:
