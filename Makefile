@@ -156,6 +156,13 @@ simulate: deps ## Play simulated clusters: SEEDS=10000 FIRST=1, or one with its 
 	.build/release-tests/release/simulate $(if $(SEED),--seed $(SEED),--seeds $(SEEDS) --first $(FIRST)) \
 	    $(if $(DAYS),--days $(DAYS))
 
+# Each commit meets seeds that nobody has tuned it to, and a failure can still be repeated.
+.PHONY: simulate-commit
+simulate-commit: ## Play 2,000 seeds, from a first seed that the commit determines
+	@commit=$$(git rev-parse HEAD); first=$$((16#$${commit:0:8})); \
+	    echo "Playing 2000 seeds from $$first, for the commit $${commit:0:8}"; \
+	    $(MAKE) --no-print-directory simulate SEED= SEEDS=2000 FIRST=$$first
+
 .PHONY: mutate
 mutate: test-deps ## Take each guard away and show what sees it: a seed or a unit test
 	scripts/mutate

@@ -102,6 +102,8 @@ def all_parts() -> list[Part]:
     sources = "".join(path.read_text() for path in pathlib.Path("Tests/Drills").glob("*.swift"))
     parts = [
         Part("test-optimised", ["make", "test-optimised"], 15, is_for_release=True),
+        # `start` let a member with older data lead.
+        Part("simulation", ["make", "simulate-commit"], 10, is_for_release=True, needs_lab=False),
         # An alias made a man page impossible to index.
         Part("man-pages", ["make", "man-test"], 1, is_for_release=True, needs_lab=False),
         Part("one-upgrade", LAB_TEST + ["SUITE=UpgradeTests/guide"], 7, is_for_release=True),
