@@ -13,8 +13,8 @@ package struct RollingMaintenance: Sendable {
             look.observed.container($0)?.state.isStopped == true
         }.map(\.node)
         let nodes = look.nodesInTurn.puttingLast {
-            !look.leftAlone.contains($0) && !stopped.contains($0)
-        }
+            !stopped.contains($0)
+        }.puttingLast { !look.leftAlone.contains($0) }
         var losses: [String] = []
         if !runner.user.isDryRun {
             // The leader's server comes last, which is too late to learn that its switchover needs consent.
@@ -33,6 +33,11 @@ package struct RollingMaintenance: Sendable {
                     "Servers are maintained in this order: \(nodes.map(\.rawValue).joined(separator: ", then "))."
                 ]))
             try runner.user.confirm()
+            // Two servers that are both partly stopped would each wait for the other.
+            for node in nodes.dropFirst()
+            where stopped.contains(node) && !look.leftAlone.contains(node) {
+                try await runner.reach(.working(node), isConfirmed: true)
+            }
         }
         for node in nodes {
             try await reach(.inMaintenance(node), losingOnly: losses, by: runner)
