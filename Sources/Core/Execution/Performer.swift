@@ -12,6 +12,7 @@ struct Performer: Sendable {
             }
             switch outcome {
             case .succeeded: continue
+            case .unknown where !effect.changesSomething: continue
             case .notStarted(let reason)
             where effects[..<position].contains(where: \.changesSomething):
                 // What came before it has taken effect.

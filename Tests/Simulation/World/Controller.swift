@@ -344,7 +344,8 @@ final class Controller: NodeShell, WebClient, NodeHolder {
             throw .unknownOutcome("no answer within its limit")
         case .slow(let delay):
             let result = try done(ahead, on: node)
-            await time.sleep(for: delay)
+            await time.sleep(for: min(delay, command.script.limit))
+            if delay > command.script.limit { throw .unknownOutcome("no answer within its limit") }
             return result
         case .done: return try done(ahead, on: node)
         }

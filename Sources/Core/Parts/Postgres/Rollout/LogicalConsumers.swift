@@ -27,8 +27,9 @@ extension Facts {
             return []
         }
         let script = try LogicalConsumers.watching(in: place.container.id)
+        // The step's guards age meanwhile (S9), so a slow server finishes this command while the step goes on.
         var command = Command(
-            "watch for replication consumers", preluded: script, limit: .seconds(30))
+            "watch for replication consumers", preluded: script, limit: .seconds(3))
         command.onlyWatches = true
         return [.command(command, on: place.node)]
     }
