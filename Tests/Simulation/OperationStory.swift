@@ -123,7 +123,7 @@ struct OperationStory: Sendable {
         case .stopAndStart:
             world.look { $0.protectAllData() }
             try await person.run { $0.goal = .stopped }
-            try await person.run { $0.procedure = StartProcedure() }
+            try await person.run { $0.operation = { try await $0.reach(.working(nil)) } }
         case .destroy:
             try await person.run(startsByHand: false) {
                 $0.goal = .destroyed(Removal(deletesData: true))
@@ -201,6 +201,9 @@ struct OperationStory: Sendable {
         for _ in 0..<2 {
             try await person.interrupt(command)
             await world.time.sleep(for: .seconds(180))
+            // The former leader may only now have begun a long rewind.
+            await world.letDataWorkEnd()
+            await world.time.sleep(for: .seconds(10))
             try person.expect("the cluster has healed by itself") {
                 $0.instances.names(where: \.isLeading).count == 1
                     && $0.instances.names(where: \.isFollowing).count == 2

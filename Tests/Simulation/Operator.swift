@@ -61,7 +61,7 @@ struct Operator: Sendable {
                 where: end.description.contains)
             if process.operation != nil, round >= 2, isDown {
                 var start = self.process()
-                start.procedure = StartProcedure()
+                start.operation = { try await $0.reach(.working(nil)) }
                 _ = try await run(start)
             }
             await world.time.sleep(for: .seconds(45))

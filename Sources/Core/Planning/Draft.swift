@@ -49,8 +49,8 @@ package final class Draft {
     private(set) lazy var leader = situation.health.leader
     /// The member that the cluster begins with, where this plan makes it.
     var first: MemberName?
-    /// The step that brings up the first member of the `StartOrder`.
-    var firstStart: StepID?
+    /// The member that starts before the others while there is no leader, with its step.
+    private(set) var firstStart: (member: MemberName, step: StepID, basis: StartBasis)?
     /// The readings that the `StartOrder` needs, once a step depends on it.
     var dataQuestions: Set<ReadingNeed> = []
     /// Members that this plan makes, starts, restarts, recreates or clones anew: they start with
@@ -102,6 +102,7 @@ package final class Draft {
     ///   - phase: says which later steps come after it.
     ///   - after: `nil`: all that the phase needs.
     ///   - takedown: why a Postgres member may go down, where the action takes one down.
+    ///   - basis: why a Postgres member may start without a leader, where the action starts one.
     ///   - guards: besides those that follow from it.
     ///   - limit: the manifest's for a step where it is `nil`.
     ///   - disruption: at least this; an outage and a loss of data have to be accepted.
@@ -109,8 +110,9 @@ package final class Draft {
     func add(
         _ name: String, _ action: Action, title: String? = nil, because causes: [Cause],
         in phase: Phase? = nil, after: [StepID]? = nil,
-        while takedown: TakedownReason = .othersStream, guards: [Guard] = [], done: Condition,
-        limit: Duration? = nil, disruption: Disruption = .none,
+        while takedown: TakedownReason = .othersStream, startsBy basis: StartBasis = .comparison,
+        guards: [Guard] = [], done: Condition, limit: Duration? = nil,
+        disruption: Disruption = .none,
         hazards: Set<Hazard> = [], contents: [String: String] = [:]
     ) -> StepID {
         let id = StepID(name)
@@ -133,8 +135,25 @@ package final class Draft {
         }
         let protection = protectData(from: traits)
         guards += protection.guards
-        let causes = causes + (protection.loss.map { [.topology($0)] } ?? [])
-        if protection.loss != nil { disruption = .dataLoss }
+        var (causes, done, losses) = (causes, done, [protection.loss])
+        // A settled cluster has a leader that answers.
+        if let member = action.startedMember, !guards.contains(.clusterSettled) {
+            let start = protectNewestData(starting: member, on: basis)
+            guards += start.guards
+            after += start.after
+            causes += start.causes
+            losses.append(start.loss)
+            if start.isFirst {
+                firstStart = (member, id, basis)
+                if basis == .comparison {
+                    done = ColdStart(draft: self).condition(forFirst: member)
+                }
+            }
+        }
+        for case let loss? in losses {
+            causes.append(.topology(loss))
+            disruption = .dataLoss
+        }
         switch phase {
         case .preparation: prepared.append(id)
         case .creation: created.append(id)

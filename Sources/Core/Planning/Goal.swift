@@ -18,7 +18,7 @@ package enum Goal: Hashable, Sendable {
     /// Nothing of the cluster runs on this server, and the others serve on.
     case inMaintenance(NodeName)
     /// What belongs on this server runs; `nil`: on every server.
-    case working(NodeName?, first: FirstMember? = nil)
+    case working(NodeName?)
     /// Nothing of the cluster runs anywhere.
     case stopped
     /// etcd has a quorum, if of one member.
@@ -42,17 +42,6 @@ package enum Goal: Hashable, Sendable {
     case certificatesRenewed(including: Set<NodeName> = [], only: NodeName? = nil)
     /// Nothing that Matriarch created for the cluster is left on the servers, except images and kept data.
     case destroyed(Removal)
-
-    /// Who starts before the other members where none runs: whoever leads keeps its rows, and the others drop
-    /// what it lacks.
-    package struct FirstMember: Hashable, Sendable {
-        /// `nil`: nobody can tell, and all start side by side.
-        package var name: MemberName?
-        /// What may be lost by that.
-        package var loss: String?
-
-        package init(name: MemberName?, loss: String?) { (self.name, self.loss) = (name, loss) }
-    }
 
     package enum Restart: Hashable, Sendable {
         /// Postgres in this member: `since` is what Patroni said of its start before.

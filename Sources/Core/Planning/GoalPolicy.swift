@@ -61,7 +61,7 @@ extension Goal {
                 whileUnfinished: .init(
                     upgrade: .refuse, migration: .askBeforeSwitchover, restore: .refuse),
                 starts: .nothing)
-        case .working(let node, _):
+        case .working(let node):
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .proceed, migration: .proceed, restore: .ask),
                 starts: node.map { .server($0) } ?? .everything)

@@ -222,6 +222,9 @@ package enum Guard: Hashable, Sendable {
     case keepsData(ContainerAddress, next: [VolumeMount]?, acceptsLoss: Bool)
     /// The leader has no unlogged rows and no replication slots to lose besides these tables and slots (S6).
     case losesOnly(MemberName, [String])
+    /// The member's start cannot make older data lead (S6). A leader answers, or the members `beside` it take part
+    /// in the election, or the data in `comparing` shows that no other member has more.
+    case keepsNewestData(MemberName, beside: [MemberName] = [], comparing: Set<ReadingNeed> = [])
 }
 
 /// When a step is done. `Rules` evaluates it against fresh readings.

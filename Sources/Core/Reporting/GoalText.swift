@@ -19,7 +19,7 @@ extension Goal {
             return
                 "no container of \(name) is running on \(node), so the server can be shut down now."
                 + " When it is back: matriarch maintain … \(node) --done"
-        case .working(let node, _):
+        case .working(let node):
             let place = "\(name)\(node.map { " on \($0)" } ?? "")"
             return look.hasAllRunning(on: node)
                 ? "all containers of \(place) are running"

@@ -48,6 +48,8 @@ extension Rules {
         case .keepsData(let address, let next, let acceptsLoss):
             keepsData(address, next: next, acceptsLoss: acceptsLoss)
         case .losesOnly(let leader, let known): losesOnly(known, on: leader)
+        case .keepsNewestData(let member, let others, let readings):
+            keepsNewestData(member, beside: others, comparing: readings)
         }
     }
 
@@ -69,6 +71,7 @@ extension Rules {
         case .keepsData(let address, let next, _):
             Set([.node(address.node), .dataPlaces(address)] + (next == nil ? [] : [.patroni]))
         case .losesOnly(let leader, _): [.patroni, .configuration, .activityOf(leader)]
+        case .keepsNewestData(_, _, let readings): readings.union([.patroni])
         case .containerDown(let address): [.node(address.node), .etcd]
         }
     }

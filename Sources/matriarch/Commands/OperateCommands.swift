@@ -266,7 +266,5 @@ struct StartCommand: AsyncParsableCommand {
 
     @OptionGroup var operation: OperationOptions
 
-    func run() async throws {
-        try await operation.run(StartProcedure(), in: try operation.manifest.onlyCluster())
-    }
+    func run() async throws { try await operation.run { try await $0.reach(.working(nil)) } }
 }

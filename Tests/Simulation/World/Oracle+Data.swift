@@ -65,7 +65,8 @@ extension Oracle {
         let member = MemberName(service.rawValue)
         let isUndisturbed = startedByHand.isEmpty
         startedByHand.remove(service)
-        if case .working(_, let first?) = goal(in: world), first.name == member,
+        // The member that `start` brings up first is the one whose data it has chosen.
+        if goal(in: world) == .working(nil), world.instances.keys.isEmpty,
             let identity = world.directory(of: member)?.identity
         {
             choose(member, with: identity)

@@ -47,8 +47,9 @@ struct GoalTests {
     func first() throws {
         var world = try stopped()
         world.change("node-3") { $0.containers.removeAll { $0.service == "postgres-3" } }
-        let first = Goal.FirstMember(name: "postgres-2", loss: nil)
-        let start = try world.plan(for: .working(nil, first: first))
+        try world.see(
+            .object(["data@postgres-1 data@postgres-3": .int(100), "data@postgres-2": .int(900)]))
+        let start = try world.plan(for: .working(nil))
         #expect(start.steps[3].id == "start:postgres-2@node-2")
         #expect(start.steps[3].done == .leadsFirst("postgres-2"))
         #expect(start.steps[4].after == [start.steps[3].id])
@@ -58,19 +59,17 @@ struct GoalTests {
     @Test("where rows may be lost by a start, the plan says whose, and that has to be accepted")
     func startsWithLoss() throws {
         var world = try stopped()
-        for (name, count) in [("postgres-2", 1), (nil, 3)] as [(MemberName?, Int)] {
-            let first = Goal.FirstMember(name: name, loss: "postgres-1 may have more")
-            let plan = try world.plan(for: .working(nil, first: first))
-            #expect(plan.hazards == [.dataLoss])
-            #expect(
-                plan.steps.filter { $0.causes.contains(.topology("postgres-1 may have more")) }
-                    .count
-                    == count)
+        func losing() throws -> [StepID] {
+            try world.plan(for: .working(nil)).steps.filter { $0.hazards == [.dataLoss] }.map(\.id)
         }
-        // Whoever runs has the newest data, or Patroni lets nobody lead.
+        #expect(try losing().count == 3)
+        try world.see(.object(["data@postgres-2 data@postgres-3": .int(100)]))
+        #expect(try losing() == ["start:postgres-2@node-2"])
+        // A running container once disabled the comparison, although its member did not answer.
         world.change(container: "postgres-3", on: "node-3") { $0.state = .running }
-        let first = Goal.FirstMember(name: "postgres-2", loss: "postgres-1 may have more")
-        #expect(try world.plan(for: .working(nil, first: first)).hazards == [])
+        #expect(try losing() == ["start:postgres-2@node-2"])
+        try world.see(.object(["data@postgres-1": .int(100)]))
+        #expect(try losing() == [])
     }
 
     /// It began with the leader's server, and the lead moved again when the successor's turn came.

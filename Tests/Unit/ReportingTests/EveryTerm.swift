@@ -128,6 +128,7 @@ extension Scenario {
         .healthyCopy(besides: "postgres-1"), .canCopyLeader("postgres-1"),
         .keepsData(haproxy, next: nil, acceptsLoss: false),
         .losesOnly("postgres-1", ["crm.public.cache"]),
+        .keepsNewestData("postgres-1"),
     ]
 
     static let everyCondition: [Condition] = [

@@ -35,7 +35,7 @@ package struct UndoRestore: Sendable {
         }
         try await runner.reach(.restoreUndone)
         guard !runner.user.isDryRun else { return }
-        try await runner.run(StartProcedure(isConfirmed: true))
+        try await runner.reach(.working(nil), isConfirmed: true)
         runner.user.report(.results(["To update roles and extensions, now run matriarch apply"]))
     }
 

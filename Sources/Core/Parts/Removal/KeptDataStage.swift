@@ -195,7 +195,9 @@ struct KeptDataStage: Stage {
             return draft.add(
                 "create:\(member.name)", .member(.create, member),
                 because: (mayLose ? [doubt] : []) + [cause], in: .creation,
-                after: after, done: done, hazards: mayLose ? [.dataLoss] : [])
+                after: after,
+                startsBy: first == nil || first == member.name ? .chosen : .comparison,
+                done: done, hazards: mayLose ? [.dataLoss] : [])
         }
     }
 

@@ -7,8 +7,8 @@ struct GoalStage: Stage {
         case .manifest: return
         case .paused(let isPaused): return pause(isPaused)
         case .stopped: return StopStartStage(draft).stop()
-        case .working(let node, let first):
-            StopStartStage(draft).start(on: node, first: first)
+        case .working(let node):
+            StopStartStage(draft).start(on: node)
             if node == nil { draft.removeRestoreRecords() }
             return
         case .etcdRebuilt(let name, _, let container):

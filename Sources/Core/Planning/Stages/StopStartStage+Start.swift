@@ -2,8 +2,7 @@
 extension StopStartStage {
     /// What is stopped, in the order of a first start. Nothing waits for a replica or for a single member
     /// of etcd: one that cannot be mended would keep clients out.
-    /// - Parameter first: counts where no member runs.
-    func start(on node: NodeName?, first: Goal.FirstMember?) {
+    func start(on node: NodeName?) {
         let members = situation.topology.members.map(\.address)
         // Patroni lets none lead that has less than a member that serves: what comes back beside one may be
         // the vote that etcd lacks. Where none serves, one that nobody saw may have the newest rows. So it
@@ -47,30 +46,29 @@ extension StopStartStage {
                 expected: "a leader that these members can follow",
                 remedy: "Start the whole cluster: matriarch start.")
         }
-        start(down, first: members.contains { runs($0) } ? nil : first)
+        start(down)
         guard draft.blockers.isEmpty else { return }
         // Where nothing is left to be started, the next apply sees to it.
         if !draft.steps.isEmpty { letGoOfLog(on: node) }
         endMaintenance(on: node)
     }
 
-    private func start(_ down: [ContainerAddress], first: Goal.FirstMember?) {
+    private func start(_ down: [ContainerAddress]) {
         let members = situation.topology.members.filter { down.contains($0.address) }
         // etcd alone was away: Patroni elects a leader some seconds after it is back.
         let isElection = situation.isLeaderless && members.isEmpty
         // Whether enough of its members run, Postgres finds out.
         let etcd = down.filter { Layer(role($0)) == .etcd }
             .map { start($0, done: isElection ? .someoneLeads : .commandSucceeded, after: []) }
-        var order = ColdStart(draft: draft, after: isElection ? [] : etcd)
-        order.start(members, first: first?.name) { member, done, after in
-            let mayLose = first?.name == nil || first?.name == member.name
-            return start(
-                member.address, done: done, after: after, losing: mayLose ? first?.loss : nil)
+        for member in draft.inStartOrder(members) {
+            let done = Condition.memberHealthy(member.name, maxLag: situation.maxLag)
+            _ = start(member.address, done: done, after: etcd)
         }
+        let database = draft.firstStart.map { [$0.step] } ?? (isElection ? [] : etcd)
         // What the manifest changed meanwhile is not waited for: another apply brings it.
         for layer in [Layer.component, .service] {
             for place in down where Layer(role(place)) == layer {
-                _ = start(place, done: .containerHealthy(place), after: order.after)
+                _ = start(place, done: .containerHealthy(place), after: database)
             }
         }
     }
@@ -91,7 +89,7 @@ extension StopStartStage {
     }
 
     private func start(
-        _ place: ContainerAddress, done: Condition, after: [StepID], losing loss: String? = nil
+        _ place: ContainerAddress, done: Condition, after: [StepID]
     ) -> StepID {
         let isPaused = situation.observed.container(place)?.state == .paused
         // Whoever led when somebody paused it would take writes again beside the new leader, for a moment.
@@ -101,9 +99,7 @@ extension StopStartStage {
         return draft.add(
             "start:\(place.service)@\(place.node)",
             .container(isAnew ? .restart : .start, place, role(place)),
-            because: [.broken("its container is \(isPaused ? "paused" : "stopped")")]
-                + [loss].compactMap { $0.map(Cause.topology) },
-            after: after, while: isAnew ? .isBroken : .othersStream, done: done,
-            disruption: loss == nil ? .none : .dataLoss)
+            because: [.broken("its container is \(isPaused ? "paused" : "stopped")")],
+            after: after, while: isAnew ? .isBroken : .othersStream, done: done)
     }
 }

@@ -108,6 +108,7 @@ extension Guard {
         case .keepsData(let address, _, _): .term("keeps_data", container: address)
         case .losesOnly(let name, let known):
             .term("loses_only", member: name, ["known": .strings(known)])
+        case .keepsNewestData(let name, _, _): .term("keeps_newest_data", member: name)
         }
     }
 }

@@ -61,7 +61,7 @@ struct ColdStart {
         forgetLeaders(of: system, because: "\(name) becomes the leader")
         let started = draft.add(
             "start:\(name)", .member(.start, first), because: [.topology(cause)], after: after,
-            guards: areDown, done: .leadsFirst(name))
+            startsBy: .chosen, guards: areDown, done: .leadsFirst(name))
         after = [started]
     }
 
@@ -110,15 +110,19 @@ struct ColdStart {
 
     /// What the other members wait for. In synchronous mode, Patroni promotes only a member that etcd lists as the
     /// leader or a synchronous standby, which need not be the first one. It is enough that this member is running,
-    /// because those members have every confirmed commit.
+    /// because those members have every confirmed commit. A member that is already running may be elected sooner.
     func condition(forFirst member: MemberName) -> Condition {
         let isSynchronous =
             Rules.synchronousStandbys(draft.situation.desired.postgres.configuration) > 0
-        return isSynchronous && !EtcdStage(draft).isFresh && NewEtcdStage(draft) == nil
+        let hasRival = draft.situation.health.members.values.contains {
+            $0.name != member && !$0.standsStill
+        }
+        return (isSynchronous || hasRival) && !EtcdStage(draft).isFresh
+            && NewEtcdStage(draft) == nil
             ? .memberServes(member) : .leadsFirst(member)
     }
 
-    /// The first one leads before the others start: they drop what it lacks.
+    /// The first one, which the caller has chosen, leads before the others start: they drop what it lacks.
     /// - Parameters:
     ///   - first: `nil`: nobody can tell whose data is the newest, and all start side by side.
     ///   - add: gets what shows that a member has started, and what its step comes after.

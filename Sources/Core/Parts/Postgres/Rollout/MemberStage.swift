@@ -251,12 +251,12 @@ struct MemberStage: Stage {
         }
         let kept = KeptDataStage(draft)
         if kept.isComingBack { kept.create(members, after: after) }
-        for member in members.puttingLast({ $0.name != situation.startOrder?.first })
-        where !kept.isComingBack {
-            draft.bringUp(
-                member, by: .create,
+        for member in draft.inStartOrder(members) where !kept.isComingBack {
+            draft.add(
+                "create:\(member.name)", .member(.create, member),
                 because: [.missing("its container is gone, but its data still exists")],
-                in: .creation, after: after)
+                in: .creation, after: after,
+                done: .memberHealthy(member.name, maxLag: situation.maxLag))
         }
         if situation.wantedConfiguration != .object([:]) {
             draft.advise(

@@ -113,7 +113,8 @@ struct NewEtcdStage {
                             .topology("\($0) may have rows that this member lacks")
                         }
                     : [.topology("it follows \(first.name)")],
-                in: isFirst ? .members : .starts, after: after, while: .isOutOfTouch, done: done,
+                in: isFirst ? .members : .starts, after: after, while: .isOutOfTouch,
+                startsBy: isFirst ? .chosen : .comparison, done: done,
                 disruption: isFirst && !mayHaveMore.isEmpty ? .dataLoss : .none)
         }
         let readable = mayHaveMore.filter { situation.live[$0] != nil }.map(\.rawValue)

@@ -6,8 +6,7 @@ extension RolloutStage {
         let members = situation.topology.members
         let health = situation.health
         let runs = { (member: PlacedMember) in health[member.name].serves }
-        let first = situation.startOrder?.first
-        for member in members.puttingLast({ $0.name != first }).puttingLast(runs) {
+        for member in draft.inStartOrder(members).puttingLast(runs) {
             guard let standing = draft.standings[member.name], !standing.member.isSound,
                 let container = standing.container
             else { noteIfPatient(member); continue }
@@ -22,9 +21,9 @@ extension RolloutStage {
                     noteIfPatient(member)
                 }
             case .start(let causes):
-                draft.bringUp(
-                    member, by: .start, because: causes, in: .starts,
-                    after: draft.end(before: .starts))
+                draft.add(
+                    "start:\(name)", .member(.start, member), because: causes, in: .starts,
+                    done: .memberHealthy(name, maxLag: maxLag))
             // It would not help, and would wait for it.
             case .restart where situation.hasLostEtcdAlone(name),
                 .recreation where situation.hasLostEtcdAlone(name):
@@ -150,12 +149,12 @@ extension RolloutStage {
         let mayLead = situation.live.count == 1 && standing.member.isSilent
         // With this guard the steps run in parallel. Otherwise the first member could wait for a leader in vain.
         let isDown = standing.container?.state.isDown == true
-        draft.bringUp(
-            member, by: verb, because: causes, in: .starts, after: draft.end(before: .starts),
+        draft.add(
+            "\(verb):\(name)", .member(verb, member), because: causes, in: .starts,
             while: .nobodyLeads,
             guards: verb == .restart
                 ? [.stillBroken(name)] : isDown ? [.containerDown(member.address)] : [],
-            disruption: mayLead ? .outage : .none)
+            done: .memberHealthy(name, maxLag: maxLag), disruption: mayLead ? .outage : .none)
         return true
     }
 

@@ -9,4 +9,5 @@ details: |
   create:postgres-1
     does container create node=node-1 role=postgres service=postgres-1
     if container_missing node=node-1 service=postgres-1
+    if keeps_newest_data member=postgres-1
     until member_healthy member=postgres-1

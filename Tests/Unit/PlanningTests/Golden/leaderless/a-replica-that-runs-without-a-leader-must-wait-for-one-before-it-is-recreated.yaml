@@ -10,6 +10,7 @@ details: |
     if can_be_spared member=postgres-1: wait("postgres-2 still lists postgres-1 as the leader, but postgres-1 does not report itself as the leader")
     if nothing_under_way node=node-1 service=postgres-1
     if keeps_data node=node-1 service=postgres-1
+    if keeps_newest_data member=postgres-1
     until member_healthy member=postgres-1
   recreate:postgres-2
     does container recreate node=node-2 role=postgres service=postgres-2

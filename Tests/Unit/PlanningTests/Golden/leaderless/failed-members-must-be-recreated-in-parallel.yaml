@@ -20,6 +20,7 @@ details: |
     if can_be_spared member=postgres-2: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2
     if keeps_data node=node-2 service=postgres-2
+    if keeps_newest_data member=postgres-2: wait("there is no leader, and postgres-1, which may have newer data, is not up")
     until member_healthy member=postgres-2
 ---
 # Docker's restart policy keeps a failing container in the state `restarting`.
@@ -33,4 +34,5 @@ details: |
     if can_be_spared member=postgres-2: mustLast("there is no leader; waiting for an election", after: 20.0 seconds)
     if nothing_under_way node=node-2 service=postgres-2
     if keeps_data node=node-2 service=postgres-2
+    if keeps_newest_data member=postgres-2: wait("there is no leader, and postgres-1, which may have newer data, is not up")
     until member_healthy member=postgres-2

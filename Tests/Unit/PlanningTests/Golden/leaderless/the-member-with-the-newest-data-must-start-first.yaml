@@ -44,4 +44,5 @@ details: |
   start:postgres-1
     does container start node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
+    if keeps_newest_data member=postgres-1
     until member_serves member=postgres-1

@@ -57,10 +57,12 @@ details: |
   start:postgres-2
     does container start node=node-2 role=postgres service=postgres-2
     if container_is container_id=id-postgres-2 node=node-2 service=postgres-2
+    if keeps_newest_data member=postgres-2
     until member_healthy member=postgres-2
   start:postgres-3
     does container start node=node-3 role=postgres service=postgres-3
     if container_is container_id=id-postgres-3 node=node-3 service=postgres-3
+    if keeps_newest_data member=postgres-3
     until member_healthy member=postgres-3
 ---
 # Who leads only since all were compared is not stopped.

@@ -24,4 +24,5 @@ details: |
   start:postgres-3
     does container start node=node-3 role=postgres service=postgres-3
     if container_is container_id=id-postgres-3 node=node-3 service=postgres-3
+    if keeps_newest_data member=postgres-3
     until member_healthy member=postgres-3

@@ -18,4 +18,5 @@ details: |
     if broken_or_others_streaming member=postgres-3
     if nothing_under_way node=node-3 service=postgres-3
     if keeps_data node=node-3 service=postgres-3
+    if keeps_newest_data member=postgres-3
     until streaming member=postgres-3

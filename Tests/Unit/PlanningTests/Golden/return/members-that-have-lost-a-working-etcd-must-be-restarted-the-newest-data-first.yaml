@@ -45,6 +45,7 @@ details: |
     if out_of_touch member=postgres-1: mustLast("postgres-1 may reconnect to etcd by itself", after: 20.0 seconds)
     if broken_or_others_streaming member=postgres-1: mustLast("postgres-1 may recover by itself", after: 15.0 seconds)
     if nothing_under_way node=node-1 service=postgres-1
+    if keeps_newest_data member=postgres-1
     until member_healthy member=postgres-1: wait("postgres-1 is running but not streaming")
   restart:postgres-3
     does container restart node=node-3 role=postgres service=postgres-3
@@ -52,6 +53,7 @@ details: |
     if out_of_touch member=postgres-3: mustLast("postgres-3 may reconnect to etcd by itself", after: 20.0 seconds)
     if broken_or_others_streaming member=postgres-3: mustLast("postgres-3 may recover by itself", after: 15.0 seconds)
     if nothing_under_way node=node-3 service=postgres-3
+    if keeps_newest_data member=postgres-3
     until member_healthy member=postgres-3: wait("postgres-3 is running but not streaming")
 ---
 seen: { postgres-2: { dcsLastSeen: 9995, role: leader } }
