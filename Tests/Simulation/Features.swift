@@ -10,11 +10,15 @@ struct Features: OptionSet, Hashable, Sendable, CustomStringConvertible {
     static let firewall = Features(rawValue: 4)
     static let roles = Features(rawValue: 8)
     static let backups = Features(rawValue: 16)
+    /// Two alternatives to the default replication and timing: one synchronous standby, or none.
     static let synchronous = Features(rawValue: 32)
-    static let all = Features(rawValue: 63)
+    static let asynchronous = Features(rawValue: 64)
+    static let all = Features(rawValue: 31)
 
     var description: String {
-        let names = ["TLS", "pooler", "firewall", "roles", "backups", "synchronous"]
+        let names = [
+            "TLS", "pooler", "firewall", "roles", "backups", "synchronous", "asynchronous",
+        ]
         let present = names.indices.filter { rawValue & 1 << $0 != 0 }.map { names[$0] }
         return present.isEmpty ? "no features" : present.joined(separator: ", ")
     }
@@ -42,10 +46,11 @@ struct Features: OptionSet, Hashable, Sendable, CustomStringConvertible {
               image: spilo-17:1
               database: app
               replicas: 2
-              \(line(.synchronous, "synchronous: true"))
+              \(line(.synchronous, "synchronous: { mode: 'on' }"))
+              \(line(.asynchronous, "synchronous: false"))
               \(line(.roles, "roles: { app: { password: { secret: app } } }"))
             haproxy: { image: 'haproxy:3.0', nodes: [node-1, node-2] }
-            rollout: { stepTimeout: 60s }
+            rollout: { stepTimeout: 60s\(isDisjoint(with: [.synchronous, .asynchronous]) ? "" : ", failover: balanced") }
             \(line(.tls, "tls: { authority: managed, clients: require }"))
             \(line(.pooler, "pooler: { image: 'pgbouncer:1.26.2', nodes: [node-1, node-2] }"))
             \(line(.firewall, "firewall: { clients: [10.1.0.0/16] }"))
@@ -67,5 +72,5 @@ struct Features: OptionSet, Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    private static let starts = (0...all.rawValue).map { _ in ClusterSimulation.SettledWorld() }
+    private static let starts = (0..<128).map { _ in ClusterSimulation.SettledWorld() }
 }

@@ -45,7 +45,10 @@ struct OperationStory: Sendable {
         if withUpgrades, number % 12 == 11 { kind = .allMembersDown }
         if withUpgrades, number % 24 == 5 { kind = .undoWithoutStorage }
         if withUpgrades, number % 24 == 19 { kind = .failoverTest }
-        features = Features(rawValue: seed.number(0...Features.all.rawValue))
+        features = Features(rawValue: seed.number(0...63))
+        if features.contains(.synchronous), seed.oneIn(2) {
+            features.formSymmetricDifference([.synchronous, .asynchronous])
+        }
         if kind.needsBackups { features.insert(.backups) }
         if kind == .renew { features.insert(.tls) }
     }
@@ -159,13 +162,12 @@ struct OperationStory: Sendable {
         async throws(Operator.Failure)
     {
         let next = world.look {
-            $0.dcs.sync ?? $0.seed.pick($0.instances.names(where: \.isFollowing))
+            $0.confirmingStandby ?? $0.seed.pick($0.instances.names(where: \.isFollowing))
         }
         try await person.run(hasWorldFaults: false, startsByHand: false) { $0.goal = .leader(next) }
         await world.time.sleep(for: .seconds(30))
         world.look { world in
-            for member in world.instances.names(where: \.isFollowing) where member != world.dcs.sync
-            {
+            for member in world.instances.names(where: \.isFollowing) {
                 world.instances[member]?.isHeld = true
             }
         }
@@ -211,6 +213,7 @@ struct OperationStory: Sendable {
         }
         try await person.run(hasWorldFaults: false, startsByHand: false, command)
         try person.expect("a failover has happened") { $0.writers.felt.pauses > 0 }
+        try person.expect("every member is back") { $0.instances.values.allSatisfy(\.isStill) }
     }
 
     private func update(_ person: inout Operator) async throws(Operator.Failure) {

@@ -380,6 +380,12 @@ struct Process: Sendable {
     private func risks(of plan: Plan) -> [String: Set<ServiceName>] {
         var risks: [String: Set<ServiceName>] = [:]
         for step in plan.steps {
+            if case .container(let verb, let address, .postgres) = step.action,
+                [.start, .create].contains(verb), step.hazards.contains(.dataLoss)
+            {
+                // This consent does not cover the deletion of the member's data.
+                risks[Oracle.olderDataLeads, default: []].insert(address.service)
+            }
             let service: ServiceName
             switch step.action {
             case .container(.recreate, let address, _), .container(.restart, let address, _),

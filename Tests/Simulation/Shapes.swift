@@ -2,7 +2,9 @@
 
 /// Clusters as they are at the start of a story.
 enum Shape: String, CaseIterable, Sendable {
-    case threeServers, oneServer, synchronous, services, oneEtcd
+    case threeServers, oneServer, services, oneEtcd
+    /// Three servers that decline the default replication and timing.
+    case synchronous, asynchronous
     /// Made by a person with compose: to be adopted.
     case byHand
     /// A fourth server has a website, and nothing else.
@@ -23,7 +25,8 @@ enum Shape: String, CaseIterable, Sendable {
 
     var desired: Desired {
         switch self {
-        case .threeServers, .byHand: return Self.cluster()
+        case .threeServers: return Self.cluster()
+        case .asynchronous, .byHand: return Self.cluster(.asynchronous)
         case .empty:
             var desired = Self.cluster()
             (desired.postgres.dataPath, desired.postgres.walPath) = ("/srv/postgres", "/srv/wal")
@@ -40,10 +43,7 @@ enum Shape: String, CaseIterable, Sendable {
             return desired
         case .oneServer: return Self.cluster(nodes: 1, etcd: 1)
         case .oneEtcd: return Self.cluster(etcd: 1)
-        case .synchronous:
-            var desired = Self.cluster()
-            desired.postgres.configuration = Self.configuration(100, synchronous: true)
-            return desired
+        case .synchronous: return Self.cluster(.oneStandby)
         case .services:
             var desired = Self.cluster()
             desired.services = [
@@ -56,6 +56,7 @@ enum Shape: String, CaseIterable, Sendable {
 
     /// Servers with everything, `replicas` besides the leader.
     static func cluster(
+        _ replication: Replication = .quorum,
         nodes count: Int = 3, etcd: Int = 3, replicas: Int = 2, image: String = "spilo-17:1"
     ) -> Desired {
         let nodes = (1...count).map {
@@ -71,29 +72,19 @@ enum Shape: String, CaseIterable, Sendable {
                 image: ImageReference("etcd:3.5"), members: etcdMembers(etcd, on: count)),
             postgres: Postgres(
                 image: ImageReference(image), database: "app", replicas: replicas,
-                configuration: configuration(100)),
+                configuration: replication.configuration(replicas: replicas)),
             components: Components(
                 HAProxy(
                     image: ImageReference("haproxy:3.0"),
                     nodes: Array(["node-1", "node-2"].prefix(count)))),
-            rollout: Rollout(stepTimeout: .seconds(60)))
+            rollout: Rollout(
+                stepTimeout: .seconds(60), recovery: replication == .quorum ? .fast : nil))
     }
 
     static func etcdMembers(_ count: Int, on nodes: Int) -> [EtcdMember] {
         (1...count).map {
             EtcdMember(name: EtcdName("etcd-\($0)"), node: NodeName("node-\(($0 - 1) % nodes + 1)"))
         }
-    }
-
-    static func configuration(_ connections: Int64, synchronous: Bool = false) -> JSONValue {
-        var fields: [String: JSONValue] = [
-            "ttl": .int(30),
-            "postgresql": .object([
-                "parameters": .object(["max_connections": .int(connections)])
-            ]),
-        ]
-        if synchronous { fields["synchronous_mode"] = .bool(true) }
-        return .object(fields)
     }
 
     static func service(
@@ -109,6 +100,45 @@ enum Shape: String, CaseIterable, Sendable {
             health: HealthCheck(
                 test: ["CMD", "true"], interval: .seconds(5), timeout: .seconds(3), retries: 3),
             dependsOn: after.map { [ServiceName($0)] } ?? [])
+    }
+}
+
+/// The replication modes of the stories, each with its timing.
+enum Replication: Sendable {
+    /// What a manifest gets without any key: quorum commit, strict from two replicas on, and the `fast` timing.
+    case quorum
+    case oneStandby, asynchronous
+
+    init(of desired: Desired) {
+        let mode = desired.postgres.configuration["synchronous_mode"]
+        self = mode == .string("quorum") ? .quorum : mode == nil ? .asynchronous : .oneStandby
+    }
+
+    func configuration(replicas: Int = 2, connections: Int64 = 100) -> JSONValue {
+        var fields: [String: JSONValue] = ["ttl": .int(30)]
+        var parameters: [String: JSONValue] = ["max_connections": .int(connections)]
+        switch self {
+        case .quorum:
+            fields = [
+                "synchronous_mode": .string("quorum"),
+                "synchronous_mode_strict": .bool(replicas > 1),
+                "ttl": .int(20), "loop_wait": .int(2), "retry_timeout": .int(6),
+                "primary_start_timeout": .int(10),
+            ]
+            parameters["wal_sender_timeout"] = .string("20s")
+        case .oneStandby: fields["synchronous_mode"] = .bool(true)
+        case .asynchronous: break
+        }
+        fields["postgresql"] = .object(["parameters": .object(parameters)])
+        return .object(fields)
+    }
+}
+
+extension Desired {
+    /// Sets `max_connections`, and the strictness that follows from the number of replicas.
+    mutating func configure(connections: Int64) {
+        postgres.configuration = Replication(of: self).configuration(
+            replicas: postgres.memberCount - 1, connections: connections)
     }
 }
 

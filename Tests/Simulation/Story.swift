@@ -38,7 +38,7 @@ struct Story: Sendable {
     init(seed number: UInt64) {
         var seed = Seed(number)
         let likely: [Shape] = [
-            .threeServers, .threeServers, .threeServers, .oneServer, .oneServer, .oneServer,
+            .threeServers, .threeServers, .threeServers, .oneServer, .oneServer, .asynchronous,
             .synchronous, .services, .oneEtcd, .byHand, .empty,
         ]
         shape = seed.pick(likely)
@@ -105,7 +105,7 @@ struct Story: Sendable {
             }
         }
         if Self.isContradictory(desired, after: shape.desired) {
-            desired.postgres.configuration = shape.desired.postgres.configuration
+            desired.configure(connections: Self.connections(shape.desired))
         }
     }
 
@@ -128,12 +128,11 @@ struct Story: Sendable {
     private static func edit(_ desired: inout Desired, _ seed: inout Seed) {
         switch seed.number(0...13) {
         case 0, 1, 2: desired.postgres.image = ImageReference("spilo-17:2")
-        case 3, 4: desired.postgres.replicas = seed.number(1...4)
+        case 3, 4:
+            desired.postgres.replicas = seed.number(1...4)
+            desired.configure(connections: connections(desired))
         case 5: desired.postgres.environment["TZ"] = "UTC"
-        case 6, 7:
-            let isSynchronous = desired.postgres.configuration["synchronous_mode"] != nil
-            desired.postgres.configuration = Shape.configuration(
-                Int64(seed.pick([50, 300])), synchronous: isSynchronous)
+        case 6, 7: desired.configure(connections: Int64(seed.pick([50, 300])))
         case 8: desired.etcd.image = ImageReference("etcd:3.6")
         case 9 where desired.nodes.count == 3:
             desired.etcd.members = Shape.etcdMembers(seed.pick([1, 3]), on: 3)

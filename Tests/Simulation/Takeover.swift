@@ -13,7 +13,7 @@ struct Takeover: Sendable {
     init(seed number: UInt64) {
         self.number = number
         var seed = Seed(number ^ 0x6c69_6172)
-        shape = seed.pick([.threeServers, .website, .website, .synchronous, .services, .oneEtcd])
+        shape = seed.pick([.asynchronous, .website, .website, .synchronous, .services, .oneEtcd])
         desired = shape.desired
         switch seed.number(0...7) {
         case 0, 1: desired.postgres.image = ImageReference("spilo-17:2")

@@ -175,7 +175,7 @@ final class Year: Sendable {
             case 0: state.desired.postgres.image = ImageReference("spilo-17:\(state.edits + 1)")
             case 1: state.desired.postgres.replicas = state.seed.number(2...3)
             case 2:
-                state.desired.postgres.configuration = Shape.configuration(Int64(100 + state.edits))
+                state.desired.configure(connections: Int64(100 + state.edits))
             case 3: state.desired.haproxy?.maxConnections = 500 + state.edits
             default:
                 state.desired.services =

@@ -7,6 +7,7 @@ extension World {
         guard let instance = instances[member], instance.isStill else { return }
         let end = now + .seconds(seed.oneIn(5) ? seed.number(20...50) : seed.number(1...5))
         instances[member]?.activity = .recovering(until: end, leads: instance.isLeading)
+        instances[member]?.crashedAt = now
         instances[member]?.dump = nil
     }
 

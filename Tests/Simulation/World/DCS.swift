@@ -3,7 +3,7 @@
 /// What Patroni keeps in etcd.
 struct DCS: Sendable {
     var leader: MemberName?
-    var lastLeader: MemberName?
+    var leaderSince = Duration.zero
     var leaderSeen = Duration.zero
     /// When the leader's key was last given up or ran out.
     var vacantSince = Duration.zero
@@ -14,12 +14,24 @@ struct DCS: Sendable {
     /// The system identifier of the cluster. Patroni refuses to run data of another system.
     var system = DataIdentity().system
     var isPaused = false
-    /// The synchronous standby, in synchronous mode.
-    var sync: MemberName?
+    var sync: SyncKey?
+    var standbys: [MemberName] { sync?.standbys ?? [] }
     var configuration: JSONValue? {
         didSet {
             let all = configuration?["postgresql"]?["parameters"]?.object ?? [:]
             wanted = all.filter { Self.restartParameters.contains($0.key) }
+            func seconds(_ key: String, _ usual: Int64) -> Duration {
+                .seconds(configuration?[key]?.integer ?? usual)
+            }
+            loopWait = seconds("loop_wait", 10)
+            keyLifetime = seconds("ttl", 30) - loopWait
+            demotionTime = loopWait + seconds("retry_timeout", 10) - .seconds(2)
+            startTimeout = seconds("primary_start_timeout", 300)
+            senderTimeout = .seconds(
+                all["wal_sender_timeout"]?.string.flatMap { Int64($0.dropLast()) } ?? 60)
+            isQuorum = configuration?["synchronous_mode"] == .string("quorum")
+            isSynchronous = isQuorum || configuration?["synchronous_mode"] == .bool(true)
+            isStrict = configuration?["synchronous_mode_strict"] == .bool(true)
         }
     }
     /// Restart-only parameters of the dynamic configuration.
@@ -48,9 +60,18 @@ struct DCS: Sendable {
         /// Asked for with a time, by a person.
         var isScheduled = false
     }
-    static let ttl = Duration.seconds(20)
 
-    var isSynchronous: Bool { configuration?["synchronous_mode"] == .bool(true) }
+    // The settings of `configuration`, which every tick reads.
+    private(set) var loopWait = Duration.seconds(10)
+    /// How long a key outlives a member that dies right before it would have renewed the key.
+    private(set) var keyLifetime = Duration.seconds(20)
+    /// How long a leader goes on without etcd: one cycle, and the time that it waits for a response.
+    private(set) var demotionTime = Duration.seconds(18)
+    private(set) var startTimeout = Duration.seconds(300)
+    private(set) var senderTimeout = Duration.seconds(60)
+    private(set) var isSynchronous = false
+    private(set) var isQuorum = false
+    private(set) var isStrict = false
 }
 
 extension World {
@@ -124,6 +145,8 @@ struct Instance: Sendable {
     }
     /// How often Postgres was restarted in its container.
     var restarts = 0
+    /// When its Postgres last crashed.
+    var crashedAt: Duration?
     /// Its Patroni has died, and Spilo starts it again then. Postgres goes on as it was.
     var patroniReturns: Duration?
 

@@ -111,7 +111,7 @@ extension World {
         case .forgetLeaders(let system):
             guard hasQuorum else { return "context deadline exceeded" }
             if dcs.leader != nil { vacate() }
-            (dcs.sync, dcs.lastLeader, dcs.isPaused, dcs.members) = (nil, nil, false, Roster())
+            (dcs.sync, dcs.isPaused, dcs.members) = (nil, false, Roster())
             if dcs.configuration?["pause"] != nil {
                 dcs.configuration = dcs.configuration?.merged(
                     with: .object(["pause": .bool(false)]))
@@ -229,7 +229,7 @@ extension World {
         tell("\(member) is promoted beside the leader")
         dcs.isPaused = true
         dcs.configuration = dcs.configuration?.merged(with: .object(["pause": .bool(true)]))
-        if dcs.sync == member { dcs.sync = nil }
+        dcs.sync?.standbys.removeAll { $0 == member }
         instances[member]?.activity = .leading
         data[key]?.hasDiverged = true
         log.diverge(member, rows: 50)

@@ -81,11 +81,13 @@ extension World {
         sendRows(behind: 0)
     }
 
-    /// A commit waits for the synchronous standby. The others are a row behind.
+    /// A commit waits for one standby. The others are a row behind.
     mutating func sendRows(behind: Int) {
+        let confirming = confirmingStandby
+        if let confirming { log.send(to: confirming) }
         for (member, instance) in instances where instance.receives && !instance.isHeld {
             guard leaderIsInReach(of: instance.node) else { continue }
-            log.send(to: member, behind: member == dcs.sync ? 0 : behind)
+            log.send(to: member, behind: behind)
         }
     }
 }

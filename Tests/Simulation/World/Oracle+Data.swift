@@ -70,6 +70,8 @@ extension Oracle {
             let identity = world.directory(of: member)?.identity
         {
             choose(member, with: identity)
+            // The key may admit only another member, whose rows S19 checks.
+            choice?.hasLeader = world.dcs.sync != nil
         }
         guard isUndisturbed, case .recovered(let kept, _, _) = goal(in: world), member != kept,
             world.directory(of: member) != nil, let own = world.log.copies[member],
@@ -81,6 +83,9 @@ extension Oracle {
         }
     }
 
+    /// The risk of a step that only starts a member, and has the hazard `data-loss`.
+    static let olderDataLeads = "older data leads"
+
     /// S6: Patroni ignores members that do not answer, so the first member that is up decides which rows survive.
     mutating func bringsUp(_ service: ServiceName, in world: World) {
         let member = MemberName(service.rawValue)
@@ -88,15 +93,23 @@ extension Oracle {
             let own = world.log.copies[member]
         else { return }
         if world.instances.keys.isEmpty, world.now - lastLed > Self.grace { isColdStart = true }
+        // Beside running members, the `/sync` key protects the rows, or else the election compares them.
+        let isElection =
+            world.now - lastLed > Self.grace && world.dcs.sync == nil
+            && world.dcs.leader.flatMap { world.instances[$0] } == nil
         // In these goals, the operator chooses the data.
-        guard isColdStart, !stopsCluster(in: world) else { return }
-        let accepted = actor.flatMap { world.controllers[$0]?.accepted["data-loss"] } ?? []
-        let lacking = world.log.rows(of: world.log.confirmed, beyond: own)
+        guard isColdStart || isElection, !stopsCluster(in: world) else { return }
+        let accepted = ["data-loss", Self.olderDataLeads].flatMap { risk in
+            actor.flatMap { world.controllers[$0]?.accepted[risk] } ?? []
+        }
+        func lacking(_ place: Log.Place) -> Int {
+            world.log.rows(of: world.log.confirmed, beyond: place)
+        }
+        let contenders = world.instances.names(where: \.takesSessions)
+        let best = ([own] + contenders.compactMap { world.log.copies[$0] }).map(lacking).min() ?? 0
         let newer = members(in: world).sorted().first { other in
             world.directory(of: other)?.isWrecked == false
-                && world.log.copies[other].map {
-                    world.log.rows(of: world.log.confirmed, beyond: $0) < lacking
-                } == true
+                && world.log.copies[other].map { lacking($0) < best } == true
         }
         if let newer, accepted.isEmpty {
             note("S6: \(member) starts before \(newer), which has newer rows", at: world.now)

@@ -19,11 +19,11 @@ extension World {
         }
         guard hasQuorum else { return }
         for (member, end) in ghosts where now >= end { ghosts[member] = nil }
-        for (member, listed) in dcs.members where now - listed.seen > DCS.ttl {
+        for (member, listed) in dcs.members where now - listed.seen > dcs.keyLifetime {
             dcs.members[member] = nil
         }
         keepLeaderKey()
-        keepSynchronousStandby(names)
+        keepSyncKey()
         performSwitchover()
         elect()
     }
@@ -31,7 +31,7 @@ extension World {
     /// A stream that ends without a word: the leader takes it for alive until wal_sender_timeout.
     mutating func leaveGhost(of member: MemberName, _ instance: Instance) {
         guard instance.isFollowing, let leader = dcs.leader, leader != member else { return }
-        ghosts[member] = now + .seconds(60)
+        ghosts[member] = now + dcs.senderTimeout
     }
 
     /// Patroni cannot reach etcd: a leader steps down before its key runs out.
@@ -40,8 +40,7 @@ extension World {
         switch instance.activity {
         case .booting(let until) where now >= until: instance.activity = .idle
         case .leading, .promoting, .restarting(_, leads: true), .recovering(_, leads: true):
-            // A turn of its loop, and what that waits for an answer.
-            if now - instance.dcsSeen > .seconds(18) {
+            if now - instance.dcsSeen > dcs.demotionTime {
                 instance.activity = .detached
             } else if case .promoting(let until) = instance.activity, now >= until {
                 instance.activity = .leading
@@ -89,6 +88,8 @@ extension World {
                 instance.activity = data[key] == nil ? .idle : .failing
             } else if !leaderIsInReach(of: node) {
                 instance.activity = .detached
+            } else if data[key]?.needsRewind == true, dcs.leader != member {
+                instance.activity = .rewinding(until: now + rewindTime())
             } else {
                 instance.activity = afterStart(key)
             }
@@ -105,6 +106,11 @@ extension World {
             data[key]?.needsRewind = false
             instance.activity = .starting(until: now + .seconds(1))
         case .promoting(let until) where now >= until: instance.activity = .leading
+        case .recovering(let until, leads: true) where now < until && hasWaitedTooLong(instance):
+            tell("\(member) gives up its crash recovery")
+            data[key]?.needsRewind = true
+            instance.activity = .starting(until: until)
+            if dcs.leader == member { vacate() }
         case .restarting(let until, let leads) where now >= until,
             .recovering(let until, let leads) where now >= until:
             instance.applied = dcs.wanted
@@ -124,11 +130,20 @@ extension World {
             }
         default: break
         }
-        if now - instance.dcsSeen >= .seconds(10) || instance.dcsSeen > now {
+        if now - instance.dcsSeen >= dcs.loopWait || instance.dcsSeen > now {
             instance.dcsSeen = now
         }
         instances[member] = instance
         if instance.answers, dcs.members[member]?.seen != now { list(member, node) }
+    }
+
+    /// After `primary_start_timeout`, Patroni gives up the leader key if a replica could take it.
+    private func hasWaitedTooLong(_ leader: Instance) -> Bool {
+        guard let since = leader.crashedAt, now - since > dcs.startTimeout, !dcs.isPaused
+        else { return false }
+        return instances.contains { name, instance in
+            instance.mayLead && (!dcs.isSynchronous || dcs.standbys.contains(name))
+        }
     }
 
     private mutating func list(_ member: MemberName, _ node: NodeName) {
@@ -170,7 +185,10 @@ extension World {
         where directory.needsRewind && dcs.leader.map { $0.rawValue != key.volume } ?? false:
             instance.activity = .rewinding(until: now + rewindTime())
         case .some:
-            if dcs.leader != nil { instance.activity = .starting(until: now + .seconds(2)) }
+            // Without a leader, Postgres starts as a replica, and only then takes part in the election.
+            if dcs.leader != nil || !dcs.isPaused {
+                instance.activity = .starting(until: now + .seconds(2))
+            }
         case nil:
             if dcs.leader != nil {
                 if leaderIsInReach(of: instance.node) {
@@ -189,7 +207,8 @@ extension World {
         if lost > 0 { tell("\(lost) confirmed rows are lost") }
         writers.felt.lostRows += lost
         dcs.leader = member
-        dcs.lastLeader = member
+        dcs.leaderSince = now
+        promoteInSyncKey(member)
         dcs.leaderSeen = now
         data[VolumeKey(node: instance.node, volume: member.rawValue)]?.needsRewind = false
         data[VolumeKey(node: instance.node, volume: member.rawValue)]?.isUnused = false
@@ -211,19 +230,7 @@ extension World {
             }
         default: break
         }
-        if now - dcs.leaderSeen > DCS.ttl, !dcs.isPaused { vacate() }
-    }
-
-    /// The leader names one that streams to it, and keeps it while it does.
-    private mutating func keepSynchronousStandby(_ names: [MemberName]) {
-        guard dcs.isSynchronous else {
-            dcs.sync = nil
-            return
-        }
-        guard let leader = dcs.leader, instances[leader]?.isLeading == true else { return }
-        if let sync = dcs.sync, sync != leader, instances[sync]?.isFollowing == true { return }
-        let following = names.filter { instances[$0]?.isFollowing == true }
-        dcs.sync = following.count > 1 ? seed.pick(following) : following.first
+        if now - dcs.leaderSeen > dcs.keyLifetime, !dcs.isPaused { vacate() }
     }
 
     /// The leader's key is free; its followers lose their stream.
@@ -247,7 +254,8 @@ extension World {
     mutating func move(from: MemberName, to: MemberName) {
         guard var candidate = instances[to], candidate.isFollowing, !candidate.isHeld,
             candidate.answers, instances[from]?.patroniReturns == nil,
-            candidate.tags["nofailover"] != .bool(true), !dcs.isSynchronous || dcs.sync == to,
+            candidate.tags["nofailover"] != .bool(true),
+            !dcs.isSynchronous || dcs.standbys.contains(to),
             hasQuorum(from: candidate.node)
         else { return }
         sendLastRows(of: from)
@@ -276,8 +284,7 @@ extension World {
         let candidates = instances.filter {
             $0.value.mayLead && hasData($0.key) && $0.value.lag < 32 << 20
                 && hasQuorum(from: $0.value.node)
-                && (!dcs.isSynchronous || dcs.sync == nil || dcs.sync == $0.key
-                    || $0.key == dcs.lastLeader)
+                && syncKeyAdmits($0.key, on: $0.value.node)
         }
         // Whoever has most of the log.
         let most = candidates.compactMap { log.copies[$0.key] }.max()
@@ -287,6 +294,9 @@ extension World {
             })
         else { return }
         var winner = best.value
+        if dcs.sync != nil, log.rows(of: log.confirmed, beyond: most ?? Log.Place()) > 0 {
+            oracle.note("S19: \(best.key) is elected without a confirmed row", at: now)
+        }
         take(lead: best.key, &winner)
         instances[best.key] = winner
         restream(besides: best.key)
@@ -323,7 +333,7 @@ extension Instance {
     fileprivate var mayLead: Bool {
         guard answers, tags["nofailover"] != .bool(true) else { return false }
         switch activity {
-        case .following, .idle, .detached, .reattaching: return true
+        case .following, .detached, .reattaching: return true
         default: return false
         }
     }

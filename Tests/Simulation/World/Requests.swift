@@ -83,7 +83,7 @@ extension World {
             oracle.switchoverIsSettled()
             return reply(412, "candidate does not exists")
         }
-        if dcs.isSynchronous, dcs.sync?.rawValue != to {
+        if dcs.isSynchronous, !dcs.standbys.contains(MemberName(to)) {
             oracle.switchoverIsSettled()
             return reply(412, "candidate name does not match with sync_standby")
         }

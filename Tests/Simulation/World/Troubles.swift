@@ -129,7 +129,7 @@ extension World {
     /// One copy at a time, and never the one that has to lead next: what no tool could mend is no
     /// story.
     func mayBeSpoilt(_ member: MemberName) -> Bool {
-        dcs.leader != nil && dcs.leader != member && dcs.sync != member
+        dcs.leader != nil && dcs.leader != member && (dcs.isQuorum || dcs.standbys != [member])
             && instances[member]?.isFollowing == true
             && !data.values.contains { $0.isWrecked || $0.hasDiverged }
     }

@@ -15,7 +15,7 @@ extension World {
         oracle.protect(replicas.compactMap(directory(of:)))
         convert(key, to: version)
         dcs.system = data[key]?.identity.system ?? dcs.system
-        dcs.sync = nil
+        dcs.sync?.standbys = []
         instances[leader]?.restarts += 1
         for member in replicas { instances[member]?.activity = .failing }
         return nil

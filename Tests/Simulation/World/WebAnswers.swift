@@ -82,6 +82,8 @@ extension World {
         return "\(container.startedAt), restart \(instance.restarts)"
     }
 
+    private var standbyRole: String { dcs.isQuorum ? "quorum_standby" : "sync_standby" }
+
     private func ownAnswer(_ member: MemberName) -> WebAnswer? {
         guard let instance = instances[member], instance.answers else { return nil }
         let standing = standing(of: instance)
@@ -104,7 +106,7 @@ extension World {
         if dcs.leader == nil { fields["cluster_unlocked"] = .bool(true) }
         if !instance.tags.isEmpty { fields["tags"] = .object(instance.tags) }
         if hasPendingRestart(instance) { fields["pending_restart"] = .bool(true) }
-        if dcs.sync == member { fields["sync_standby"] = .bool(true) }
+        if dcs.standbys.contains(member) { fields[standbyRole] = .bool(true) }
         if standing.isUp { fields["timeline"] = .int(timeline(of: instance)) }
         if instance.isLeading {
             fields["xlog"] = .object(["location": .int(position)])
@@ -113,8 +115,10 @@ extension World {
                     .object([
                         "usename": .string("standby"), "application_name": .string($0.rawValue),
                         "state": .string("streaming"),
-                        "sync_state": .string(dcs.sync == $0 ? "sync" : "async"),
-                        "sync_priority": .int(dcs.sync == $0 ? 1 : 0),
+                        "sync_state": .string(
+                            dcs.standbys.contains($0) ? (dcs.isQuorum ? "quorum" : "sync") : "async"
+                        ),
+                        "sync_priority": .int(dcs.standbys.contains($0) ? 1 : 0),
                     ])
                 })
         } else if standing.isUp {
@@ -247,7 +251,7 @@ extension World {
             let standing: Standing? = instance.map { self.standing(of: $0) }
             let leads = dcs.leader == name
             fields["role"] = .string(
-                leads ? "leader" : dcs.sync == name ? "sync_standby" : "replica")
+                leads ? "leader" : dcs.standbys.contains(name) ? standbyRole : "replica")
             // A killed member stays as it was last seen, until its key runs out.
             fields["state"] = .string(standing?.listed ?? (leads ? "running" : "streaming"))
             if standing?.isUp ?? true {

@@ -129,6 +129,7 @@ struct World: Sendable {
             dcs.leader != nil, isolated.isEmpty, ghosts.isEmpty, powerReturns.isEmpty,
             waiting.isEmpty
         else { return false }
+        guard !dcs.isQuorum || dcs.standbys.count == instances.count - 1 else { return false }
         return hasQuorum && instances.values.allSatisfy { $0.isStill }
             && dcs.members.keys.allSatisfy { instances[$0] != nil }
     }

@@ -23,13 +23,12 @@ struct Writers: Sendable {
 }
 
 extension World {
-    /// Whoever has the key, runs and is heard by HAProxy's checks. A commit waits for its synchronous standby.
+    /// Whoever has the key, runs and is heard by HAProxy's checks. A commit waits for a synchronous standby.
     private var servingLeader: MemberName? {
         guard let leader = dcs.leader, let instance = instances[leader], instance.isLeading,
             instance.answers
         else { return nil }
-        guard let sync = dcs.sync, sync != leader else { return leader }
-        return instances[sync]?.isFollowing == true ? leader : nil
+        return commitsWait ? nil : leader
     }
 
     mutating func serveWriters() {

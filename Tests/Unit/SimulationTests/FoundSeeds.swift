@@ -169,4 +169,70 @@ struct FoundSeeds {
         }
         #expect(problems == [])
     }
+
+    /// Seed 730003. The oracle overlooked the consent to a step that only starts a member.
+    @Test(
+        "replicas start without the leader's unreachable data only with consent",
+        arguments: [[], [Hazard.dataLoss]] as [Set<Hazard>])
+    func newestDataUnreachable(_ accepted: Set<Hazard>) async throws {
+        var story = Story(Shape.asynchronous.desired, from: .asynchronous)
+        story.prepare = {
+            $0.hide(.shellOfLeader)
+            $0.killEveryMember()
+        }
+        (story.rounds, story.accepted, story.kills, story.interrupts) = (1, accepted, .max, .max)
+        let simulation = ClusterSimulation(number: 1, story: story)
+        let end = try await apart {
+            simulation.play(from: try ClusterSimulation.settled(.asynchronous), isTold: true)
+        }
+        #expect(end.problems == [])
+        #expect(end.trace.contains { $0.holds("confirmed rows are lost") } == !accepted.isEmpty)
+    }
+
+    /// Seed 16609524. A replica was reinitialized during the 24 seconds that the command took.
+    @Test("a slow start of the consumer watcher does not outdate the guards of a restart")
+    func slowWatcher() async throws {
+        var story = Story(seed: 16_609_524)
+        (story.shape, story.desired.rollout.recovery) = (.asynchronous, nil)
+        story.desired.postgres.configuration = Replication.asynchronous.configuration(
+            connections: 50)
+        let simulation = ClusterSimulation(number: 16_609_524, story: story)
+        let end = try await apart {
+            simulation.play(from: try ClusterSimulation.settled(.asynchronous), isTold: true)
+        }
+        #expect(end.trace.contains { $0.holds("nothing on node-1: slow(24.0 seconds)") })
+        #expect(end.problems == [])
+    }
+
+    /// Seed 1449. Each server waited for the other, so the command repeated one plan forever.
+    @Test("a rolling maintenance resumes with two servers that are partly stopped")
+    func twoPartlyStoppedServers() async throws {
+        let maintained = try await apart {
+            var start = try ClusterSimulation.settled(.threeServers)
+            start.world.kill("postgres-2")
+            start.world.stop(ContainerAddress("etcd-3", on: "node-3"))
+            let time = VirtualTime(startingAt: start.world.now)
+            let world = Simulated(start.world, time: time, answers: start.answers)
+            var process = Process(
+                desired: Shape.threeServers.desired, controller: Controller(1, in: world))
+            process.operation = { try await RollingMaintenance(running: ["true"]).run(by: $0) }
+            let end = time.run { [process] in await process.run() }
+            #expect(end?.isSuccess == true, "\(end?.description ?? "")")
+            #expect(world.look { $0.oracle.violations } == [])
+            return world.look { $0.maintained }
+        }
+        #expect(maintained.count == 3)
+    }
+
+    /// In 485 (`restore --undo`), 1462 and 1630 (`start`), the comparison of the data was skipped. In 595 and 835, the
+    /// story did not wait for a long rewind after a killed `verify --failover`.
+    @Test(
+        "older data does not lead after a start, and a killed failover test heals",
+        arguments: [485, 1462, 1630, 595, 835] as [UInt64])
+    func operations(_ seed: UInt64) async throws {
+        var story = OperationStory(seed: seed)
+        story.features.subtract([.synchronous, .asynchronous])
+        story.features.insert([1462, 1630].contains(seed) ? .synchronous : .asynchronous)
+        #expect(try await apart { [story] in story.play().problems } == [])
+    }
 }

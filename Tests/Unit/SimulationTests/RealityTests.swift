@@ -55,7 +55,7 @@ struct RealityTests {
                 from: leader, to: other ?? leader, due: .seconds(1_000_000), works: false,
                 isScheduled: true)
         }
-        troubled.dcs.configuration = Shape.configuration(300)
+        troubled.dcs.configuration = Replication.quorum.configuration(connections: 300)
         troubled.advance(to: troubled.now + .seconds(5))
         worlds.append(troubled)
         troubled.killAReplica()

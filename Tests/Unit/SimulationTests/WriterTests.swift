@@ -21,9 +21,10 @@ struct WriterTests {
 
     @Test("lose the last row with a leader that is killed, unless a standby is synchronous")
     func killed() async throws {
-        let usual = try await felt(in: .threeServers) { $0.kill($1) }
+        let usual = try await felt(in: .asynchronous) { $0.kill($1) }
         #expect(usual.lostRows == 1)
-        #expect(usual.withoutWrites > DCS.ttl)
+        #expect(usual.withoutWrites > DCS().keyLifetime)
+        #expect(try await felt(in: .threeServers) { $0.kill($1) }.lostRows == 0)
         #expect(try await felt(in: .synchronous) { $0.kill($1) }.lostRows == 0)
     }
 
@@ -39,9 +40,9 @@ struct WriterTests {
 
     @Test("get another leader where Patroni alone has died")
     func patroniAlone() async throws {
-        let felt = try await felt(in: .threeServers) { $0.crashPatroni(of: $1) }
+        let felt = try await felt(in: .asynchronous) { $0.crashPatroni(of: $1) }
         #expect(felt.lostRows == 0)
-        #expect(felt.withoutWrites > DCS.ttl && felt.withoutWrites < .seconds(25))
+        #expect(felt.withoutWrites > DCS().keyLifetime && felt.withoutWrites < .seconds(25))
     }
 
     @Test("fail at a pooler where the lead moves and nobody holds them, and the judge says so")
