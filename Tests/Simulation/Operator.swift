@@ -57,7 +57,7 @@ struct Operator: Sendable {
                 _ = try await run(resume)
             }
             // Maintenance rightly takes nothing down while a killed member stays stopped.
-            let isDown = ["has exited (137)", "[no-leader]"].contains(
+            let isDown = ["has exited (137)", "[no-leader]", "[start-needs-leader]"].contains(
                 where: end.description.contains)
             if process.operation != nil, round >= 2, isDown {
                 var start = self.process()
