@@ -112,8 +112,12 @@ struct Story: Sendable {
     /// Less of a setting that binds standbys, together with what recreates members, is refused: a
     /// person makes two edits of it.
     private static func isContradictory(_ new: Desired, after old: Desired) -> Bool {
+        // Members that share a server divide its memory.
+        let sharesServers =
+            old.etcd.members.count == 1 || new.postgres.memberCount > new.nodes.count
         let isRecreated =
             new.postgres.image != old.postgres.image
+            || sharesServers && new.postgres.replicas != old.postgres.replicas
             || new.postgres.environment != old.postgres.environment
             || new.etcd.members != old.etcd.members
         return isRecreated && connections(new) < connections(old)

@@ -258,23 +258,15 @@ extension World {
 
     /// Of the days around the simulation's own clock.
     static func rfc3339(_ seconds: Int64) -> String {
-        "2026-11-\(two(day(seconds)))T\(hours(seconds)).123456789Z"
+        Moments.text(of: seconds).dropLast() + ".123456789Z"
     }
 
-    /// As docker dates its answers.
+    /// As docker dates its answers. Nothing reads the day of the week.
     fileprivate static func httpDate(_ seconds: Int64) -> String {
-        "Wed, \(two(day(seconds))) Nov 2026 \(hours(seconds)) GMT"
+        let parts = Moments.text(of: seconds).split { "-TZ".contains($0) }
+        let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")
+        return "Wed, \(parts[2]) \(months[(Int(parts[1]) ?? 1) - 1]) \(parts[0]) \(parts[3]) GMT"
     }
-
-    /// 1 795 000 000 is 2026-11-18T11:06:40Z; a simulation stays within the month.
-    private static func day(_ seconds: Int64) -> Int64 { 18 + (seconds - 1_794_960_000) / 86_400 }
-
-    private static func hours(_ seconds: Int64) -> String {
-        let rest = (seconds - 1_794_960_000) % 86_400
-        return "\(two(rest / 3600)):\(two(rest / 60 % 60)):\(two(rest % 60))"
-    }
-
-    private static func two(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }
 }
 
 /// What a probe printed, and where in it the time of day is.

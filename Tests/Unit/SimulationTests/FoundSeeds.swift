@@ -233,6 +233,8 @@ struct FoundSeeds {
         var story = OperationStory(seed: seed)
         story.features.subtract([.synchronous, .asynchronous])
         story.features.insert([1462, 1630].contains(seed) ? .synchronous : .asynchronous)
-        #expect(try await apart { [story] in story.play().problems } == [])
+        let played = story
+        let problems: [String] = try await apart { played.play().problems }
+        #expect(problems == [])
     }
 }

@@ -70,6 +70,12 @@ struct OperationStoryTests {
         #expect(try await problems(of: OperationStory(seed: seed, withUpgrades: false)) == [])
     }
 
+    /// The simulated docker dated its answers within one month, so a server that was read again had a wrong clock.
+    @Test("finish a renewal that was cut off while it wrote the certificates")
+    func halfRenewed() async throws {
+        #expect(try await problems(of: OperationStory(seed: 4_100_043)) == [])
+    }
+
     @Test("resume a maintenance during which the leader was killed")
     func killedLeader() async throws {
         #expect(try await problems(of: OperationStory(seed: 279)) == [])

@@ -156,7 +156,7 @@ struct RealityTests {
         // `http_proxy=…`, which docker's client gives to containers.
         ".Config.Env[]: url",
         ".members[].pending_restart: bool", ".scheduled_switchover.to: text",
-        ".pending_restart: bool", ".sync_standby: bool",
+        ".pending_restart: bool", ".sync_standby: bool", ".quorum_standby: bool",
     ]
 
     /// No captured history has a promotion that was never written; of it Patroni's source tells

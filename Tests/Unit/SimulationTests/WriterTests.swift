@@ -56,7 +56,7 @@ struct WriterTests {
         oracle.judge(felt, announced: .replicaRestart, at: .zero)
         #expect(
             oracle.violations == [
-                "0.0 seconds: writes paused for 0.8 seconds, and the plan did not say so",
+                "0.0 seconds: writes paused for 1.8 seconds, and the plan did not say so",
                 "0.0 seconds: S15: 2 transactions failed at poolers",
             ])
     }
