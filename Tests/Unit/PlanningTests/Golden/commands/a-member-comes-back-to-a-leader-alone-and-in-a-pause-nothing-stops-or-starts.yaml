@@ -16,13 +16,12 @@ plan: |
   [] -> #1 start:etcd-1@node-1, its container is stopped
   [] -> #2 start:etcd-2@node-2, its container is stopped
   [] -> #3 start:etcd-3@node-3, its container is stopped
-  [1,2,3] -> #4 start:postgres-1@node-1, dataLoss, hazard data-loss, its container is stopped; a member with older data may become the leader, and these members may have newer commits: postgres-1 (not read), postgres-2 (not read), postgres-3 (not read)
-  [1,2,3] -> #5 start:postgres-2@node-2, dataLoss, hazard data-loss, its container is stopped; a member with older data may become the leader, and these members may have newer commits: postgres-1 (not read), postgres-2 (not read), postgres-3 (not read)
-  [1,2,3] -> #6 start:postgres-3@node-3, dataLoss, hazard data-loss, its container is stopped; a member with older data may become the leader, and these members may have newer commits: postgres-1 (not read), postgres-2 (not read), postgres-3 (not read)
-  [1,2,3] -> #7 start:haproxy@node-1, its container is stopped
-  [1,2,3] -> #8 start:haproxy@node-2, its container is stopped
-  [1,2,3] -> #9 start:haproxy@node-3, its container is stopped
-  impact: data lost: data is deleted or replaced
+  [1,2,3] -> #4 start:postgres-1@node-1, its container is stopped; it starts first, because it has the newest known data
+  [4] -> #5 start:postgres-2@node-2, its container is stopped
+  [4] -> #6 start:postgres-3@node-3, its container is stopped
+  [4] -> #7 start:haproxy@node-1, its container is stopped
+  [4] -> #8 start:haproxy@node-2, its container is stopped
+  [4] -> #9 start:haproxy@node-3, its container is stopped
   alarm: writes are failing because etcd is stopped, and Patroni cannot elect a leader without it
 ---
 applied: {}

@@ -2,7 +2,7 @@ seen: { node-2: stopped, node-3: no route to host, postgres-1: { role: replica }
 command: start
 plan: |
   [] -> #1 start:etcd-2@node-2, its container is stopped
-  [1] -> #2 start:postgres-2@node-2, dataLoss, hazard data-loss, its container is stopped; a member with older data may become the leader, and these members may have newer commits: postgres-2 (not read), postgres-3 (node-3 could not be checked)
+  [1] -> #2 start:postgres-2@node-2, dataLoss, hazard data-loss, its container is stopped; a member with older data may become the leader, and these members may have newer commits: postgres-3 (node-3 could not be checked)
   [1] -> #3 start:haproxy@node-2, its container is stopped
   impact: data lost: data is deleted or replaced
   alarm: node-3 could not be checked: no route to host

@@ -48,7 +48,7 @@ plan: |
 seen: { postgres-3: { role: replica, isSyncStandby: false }, data@postgres-2 data@postgres-3: 100 }
 only: ["start:"]
 plan: |
-  [] -> #1 start:postgres-2, dataLoss, hazard data-loss, its container has exited; a member with older data may become the leader, and these members may have newer commits: postgres-1 (node-1 could not be checked), postgres-2 (not read)
+  [] -> #1 start:postgres-2, dataLoss, hazard data-loss, its container has exited; it starts first, because it has the newest known data; a member with older data may become the leader, and these members may have newer commits: postgres-1 (node-1 could not be checked)
 ---
 # The plan relied on a leader that has failed since.
 applied: {}

@@ -9,7 +9,7 @@ plan: |
 # What starts may be the vote that etcd lacks.
 seen: { etcd-1 etcd-2: { isHealthy: false, leaderID: null }, data@postgres-1 data@postgres-2: 100 }
 plan: |
-  [] -> #1 start:postgres-1@node-1, dataLoss, hazard data-loss, its container is stopped; a member with older data may become the leader, and these members may have newer commits: postgres-1 (not read), postgres-3 (node-3 could not be checked)
+  [] -> #1 start:postgres-1@node-1, dataLoss, hazard data-loss, its container is stopped; it starts first, because it has the newest known data; a member with older data may become the leader, and these members may have newer commits: postgres-3 (node-3 could not be checked)
   impact: data lost: data is deleted or replaced
   alarm: etcd-1 is not healthy
   alarm: etcd-2 is not healthy
