@@ -33,6 +33,7 @@ struct Features: OptionSet, Hashable, Sendable, CustomStringConvertible {
         let store =
             "s3: { bucket: copies, endpoint: 'https://store.example:9000' },"
             + " accessKey: { secret: access-key }, secretKey: { secret: secret-key }"
+        // A tag below 4 would name a Spilo without quorum commit.
         return """
             apiVersion: matriarch/v1
             kind: Cluster
@@ -43,7 +44,7 @@ struct Features: OptionSet, Hashable, Sendable, CustomStringConvertible {
               image: etcd:3.5
               members: { etcd-1: { node: node-1 }, etcd-2: { node: node-2 }, etcd-3: { node: node-3 } }
             postgres:
-              image: spilo-17:1
+              image: spilo-17:first
               database: app
               replicas: 2
               \(line(.synchronous, "synchronous: { mode: 'on' }"))
