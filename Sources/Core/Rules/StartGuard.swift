@@ -82,7 +82,8 @@ extension DataCopy {
         guard let found else { return nil }
         if copy.system != found.system { return "its data belongs to another cluster" }
         let mayHaveMore = copy.end == nil || found.end == nil || copy.beyond(found) != nil
-        return mayHaveMore ? "its WAL may extend further" : nil
+        return mayHaveMore
+            ? "its WAL may extend further; matriarch recover lists and preserves those rows" : nil
     }
 
     /// What may be lost if the newest copy leads; `nil` if none of the others has more.

@@ -49,5 +49,5 @@ world:
         haproxy: { state: exited }
         postgres-3: *follower
 run: matriarch start cluster.yaml --dry-run
-has: [3 transactions since 15:00:01, postgres-1 may have rows that postgres-2 lacks, matriarch recover, data-loss]
+has: ["may have newer commits: postgres-1", matriarch recover, data-loss]
 exit: 3

@@ -29,7 +29,7 @@ details: |
   start:postgres-1@node-1
     does container start node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
-    if keeps_newest_data member=postgres-1: failing("postgres-1 was not started, because a member with older data may become the leader, and these members may have newer commits: postgres-2 (its WAL may extend further). Repeat the command", patience: 15.0 seconds)
+    if keeps_newest_data member=postgres-1: failing("postgres-1 was not started, because a member with older data may become the leader, and these members may have newer commits: postgres-2 (its WAL may extend further; matriarch recover lists and preserves those rows). Repeat the command", patience: 15.0 seconds)
     until member_serves member=postgres-1: wait("postgres-1 has not become the leader yet, and its Patroni is not responding yet", detail: Optional("read the log of postgres-1 on node-1: cd /opt/crm && docker compose logs postgres-1"))
 ---
 # A member that is listed in etcd's /sync key shows that Patroni elects only a member with every confirmed commit.
