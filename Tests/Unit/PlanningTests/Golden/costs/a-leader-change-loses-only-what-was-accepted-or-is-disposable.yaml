@@ -21,6 +21,12 @@ plan: |
   impact: data lost: unlogged tables are emptied: crm.public.cart
   note: [unlogged-tables-emptied] postgres-1: unlogged tables will be emptied. To keep their rows, make them logged. Otherwise, list them in postgres.disposable.tables
 ---
+# A table that gets its first rows after the plan is not covered by the consent.
+later:
+  postgres-1: { postgres: { unloggedTables: [crm.public.cache, crm.public.cart, crm.public.orders] } }
+only: [switchover]
+details:
+---
 manifest: { postgres: { disposable: { tables: ["crm.*"] } } }
 plan: |
   [] -> #1 checkpoint:postgres-1, a checkpoint on postgres-1 shortens the switchover
