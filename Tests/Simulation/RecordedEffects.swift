@@ -111,6 +111,8 @@ struct RecordedEffects: EffectSource {
             let prefix = "\(blueprint.topology.desired.project.name)_"
             return name.hasPrefix(prefix)
                 ? .deleteVolume(String(name.dropFirst(prefix.count))) : .removeDirectory
+        case .task(let any) where any.task is KillLeader:
+            return action.traits(in: blueprint.topology).target.map { .stop($0) }
         case .task(let any) where any.task is MakeBackup: return .backUp
         case .task(let any) where any.task is BeginMaintenance:
             let file = Self.file(command.script.input)

@@ -8,7 +8,7 @@ extension Concerns {
         // Another image is first checked in a new container on the leader's server, which needs disk space.
         let image = situation.container(of: leader).map(Collation.Order.init)
         let successor = successors.first { member in
-            health[leader].serves && member.node != node
+            health.stuckLeader == nil && member.node != node
                 && situation.container(of: member.name).map(Collation.Order.init) == image
                 && situation.leastRoom(for: member).map { $0 >= DiskRoom.little } ?? true
         }
@@ -23,31 +23,7 @@ extension Concerns {
                     + " \($0.name) --accept \(hazards)"
             }
                 ?? "free up disk space on \(node), or enlarge the disk. Do not delete anything in pg_wal"
-                + promotion(insteadOf: leader))
-    }
-
-    /// The way out of a leader that keeps the leader lock although PostgreSQL does not start; empty otherwise.
-    func promotion(insteadOf leader: MemberName) -> String {
-        let member = health[leader]
-        guard !member.serves,
-            member.answer?.state.isDown == true || member.failsToStart
-                || member.activity?.complaint != nil
-        else { return "" }
-        // The most WAL decides. On a tie, the synchronous standby is the one that Patroni would promote.
-        func rank(_ name: MemberName) -> (Int64, Int) {
-            let answer = health[name].answer
-            return (
-                answer?.receivedLocation ?? answer?.location ?? 0,
-                answer?.isSyncStandby == true ? 1 : 0
-            )
-        }
-        let successors = situation.successors
-        let candidate = successors.byPriority.filter {
-            health[$0].serves && successors.roomMissing(for: $0) == nil
-                && !Rules.mayNotLead($0, situation.topology, observed)
-        }.max { rank($0) < rank($1) }
-        return candidate.map { ". To promote a replica instead: matriarch recover --keep \($0)" }
-            ?? ""
+                + replacement(of: leader))
     }
 
     func refuses(_ leader: MemberName) -> Bool {
@@ -110,26 +86,70 @@ extension Concerns {
             return false
         }
         if let reason = health.whyWritesWait {
-            let isOfPostgres =
-                StrictMode.setting(in: observed.configuration?.value) == StrictMode.standbyNames
-            let setting =
-                isOfPostgres
-                ? "the parameter synchronous_standby_names: null"
-                : "postgres.synchronous: { mode: on }"
+            let replicas = situation.topology.members.filter { $0.name != leader }
+            let stopped = replicas.filter { StopStartStage(draft).isDown($0.address) }
+            let repair =
+                stopped.isEmpty
+                ? "run matriarch plan to see how to repair a replica"
+                : "start \(stopped.map(\.name.rawValue).joined(separator: " and ")): matriarch start"
             return tellOutage(
-                code: .synchronousStandbyMissing, reason,
-                remedy: "run matriarch plan to see how to repair a replica. To allow writes until"
-                    + " then, set \(setting) and apply. New rows will exist on only one server"
-            )
+                code: .synchronousStandbyMissing, reason, remedy: repair + writesWithoutStandby)
         }
+        return waitsForStandby(leader)
+    }
+
+    /// A sentence on how to let commits return without a standby; empty if Patroni does that by itself.
+    private var writesWithoutStandby: String {
+        let configuration = observed.configuration?.value
+        guard let cause = StrictMode.setting(in: configuration) else { return "" }
+        let mode = Rules.synchronousStandbys(configuration) == .max ? "quorum" : "on"
+        let setting =
+            cause == StrictMode.standbyNames
+            ? "the parameter synchronous_standby_names: null"
+            : "postgres.synchronous: { mode: \(mode) }"
+        return
+            ". If no replica can return soon, allow writes without one: set \(setting) and apply."
+            + " New rows will exist on only one server"
+    }
+
+    /// Whether commits wait for a standby that is connected, but does not confirm them.
+    private func waitsForStandby(_ leader: MemberName) -> Bool {
         let waiting = health[leader].activity?.unconfirmed ?? 0
         let followers = health[leader].answer?.replication ?? [:]
-        let isConfirmed = followers.values.contains { ["sync", "quorum"].contains($0.syncState) }
+        let standbys = followers.filter { ["sync", "quorum"].contains($0.value.syncState) }.keys
+            .sorted().map { MemberName($0) }
         // One alone may have had a long statement, and wait for a moment only.
-        guard waiting > (isConfirmed ? 1 : 0) else { return false }
+        guard waiting > (standbys.isEmpty ? 0 : 1) else { return false }
+        let end = health[leader].answer?.location ?? .max
+        let behind = standbys.filter { health[$0].answer?.receivedLocation ?? 0 < end }
+        let stalled = (behind.isEmpty ? standbys : behind).map {
+            $0.rawValue.cut(toBytes: 64).printable
+        }
+        let isQuorum = followers.values.contains { $0.syncState == "quorum" }
+        let subject =
+            stalled.isEmpty
+            ? "a synchronous standby" : stalled.joined(separator: isQuorum ? " or " : " and ")
+        let members = stalled.filter { situation.topology.member(MemberName($0)) != nil }
+        var remedy =
+            members.isEmpty
+            ? "check the replicas' logs: matriarch logs postgres --errors"
+            : "check the disk, the network and the log of \(members.joined(separator: " and ")):"
+                + " matriarch logs \(members.joined(separator: " ")) --errors"
+        // In quorum mode, every replica that could confirm the commits is already being waited for.
+        let spare = situation.topology.members.map(\.name).first {
+            !standbys.contains($0) && situation.successors.lacksOnlySynchrony($0)
+                && !Rules.isNeverSynchronous(observed, $0)
+        }
+        if !isQuorum, let spare, let name = members.first {
+            remedy +=
+                ". To make \(spare) the synchronous standby now, disconnect \(name): matriarch psql -- -c"
+                + " \"SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE sync_state = 'sync'\""
+        } else {
+            remedy += writesWithoutStandby
+        }
         return tellOutage(
             code: .synchronousStandbyMissing,
-            "\(leader) is waiting for a synchronous standby to confirm \(plural(waiting, "commit"))",
-            remedy: "check the replicas' logs: matriarch logs postgres --errors")
+            "\(leader) is waiting for \(subject) to confirm \(plural(waiting, "commit"))",
+            remedy: remedy)
     }
 }

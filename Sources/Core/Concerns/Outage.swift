@@ -25,16 +25,10 @@ extension Concerns {
                     "stop \(name) now: on \(node), run \(situation.desired.compose("kill", name))."
                     + " Then compare their data: matriarch recover --dry-run")
         }
-        guard let leader = health.leader else { return nobodyLeads() }
+        guard let leader = health.leader ?? health.stuckLeader else { return nobodyLeads() }
         guard !lacksRoom(leader) else { return }
-        if case .notStreaming(let reason, _) = health[leader].state {
-            tellOutage(
-                code: .leaderNotReady, "\(leader) ", quote: reason,
-                remedy: "check the log: matriarch logs \(leader) --errors"
-                    + promotion(insteadOf: leader))
-        } else {
-            _ = refuses(leader) || lacksReplicas(leader) || lacksWayIn()
-        }
+        if health.stuckLeader == leader { return tellStuck(leader) }
+        _ = refuses(leader) || lacksReplicas(leader) || lacksWayIn()
     }
 
     /// - Parameter remedy: `nil`: a plan has it, or time.
@@ -53,9 +47,6 @@ extension Concerns {
     /// The leader may be where nobody could look, or too busy to answer in time. Who answers knows when the lead
     /// is free, and HAProxy whether it reaches anybody who leads.
     private func nobodyLeads() {
-        let election =
-            "wait 30 seconds for Patroni to elect a leader. If there is still no leader,"
-            + " run: matriarch recover --dry-run"
         let etcd = situation.desired.etcd.members
         if etcd.count(where: { observed.container($0.address)?.state.isStopped == true }) * 2
             >= max(etcd.count, 1)
@@ -76,9 +67,9 @@ extension Concerns {
             return
         }
         if certificatesHideLeader() || lostQuorum() || lostAllData() { return }
-        if let reason = situation.successors.whyAllAreTooFarBehind {
+        if let obstacle = situation.election.obstacle, case .tooFarBehind = obstacle {
             tellOutage(
-                code: .replicasTooFarBehind, "there is no leader, and \(reason)",
+                code: .replicasTooFarBehind, "there is no leader, and \(obstacle.text)",
                 remedy:
                     "bring the old leader back if its data still exists. Otherwise, check how much data"
                     + " a promotion would lose: matriarch recover --dry-run")
@@ -99,15 +90,10 @@ extension Concerns {
             let isUp = situation.topology.members.allSatisfy {
                 situation.container(of: $0.name)?.state == .running
             }
-            tellOutage(
-                code: .noLeader, health.unsettled ?? "there is no leader",
-                remedy: isUp ? election : nil)
-            return
+            return tellNoLeader(health.unsettled ?? "there is no leader", hasPlan: !isUp)
         }
         guard isFree || !reached.isEmpty && mayLead.isEmpty else { return }
-        tellOutage(
-            code: .noLeader, "\(situation.unseen), and no other member is the leader",
-            remedy: election)
+        tellNoLeader("\(situation.unseen), and no other member is the leader")
     }
 
     /// Whether etcd still has the cluster, but every member's data directory is empty. Patroni then waits for ever.

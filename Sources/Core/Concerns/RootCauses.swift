@@ -83,7 +83,9 @@ struct RootCauses: Stage {
                 needsLeader($0) || $0.code == .etcdMemberUnhealthy && lacksOnlyQuorum($0)
                     || [.memberCannotReachEtcd, .replicaNotStreaming].contains($0.code)
             }
-        case .noLeader?, .leaderNotReady?, .replicasTooFarBehind?: return needsLeader
+        case .noLeader?, .replicasTooFarBehind?: return needsLeader
+        case .leaderNotReady?: return { needsLeader($0) || isAboutUnseenBackups($0) }
+        case .statisticsUnavailable?: return isAboutUnseenBackups
         case .connectionsExhausted? where cause.level == .critical:
             return cause.object == situation.health.leader.map { .member($0.service) }
                 ? isClient : nil
@@ -125,6 +127,15 @@ struct RootCauses: Stage {
             // A replica with a remedy of its own, such as a rebuild, would not recover with the leader.
             || effect.code == .replicaNotStreaming && !effect.comesBeforePlan
                 && situation.health.leader != nil
+    }
+
+    /// The state of the backups is read from the leader.
+    private func isAboutUnseenBackups(_ effect: Concern) -> Bool {
+        guard effect.code == .stateUnknown else { return false }
+        if case .container(let address) = effect.object {
+            return address.service == Backups.service
+        }
+        return effect.object == .other(Backups.service.rawValue)
     }
 
     /// Whether a component or service fails that cannot work without the database.

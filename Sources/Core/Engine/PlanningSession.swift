@@ -107,8 +107,9 @@ package struct PlanningSession: Sendable {
         var questions = questions.union([.vitals]).union(goal.policy.needs)
         if goal.policy.appliesManifest, desired.spansRegions { questions.insert(.roundTrips) }
         var first = await observe(questions)
-        // Each look waits some seconds for the store of the backups.
-        for _ in 0..<2 where first.backups?.isBeingAsked == true {
+        // Each look waits some seconds for the store of the backups, which is not worth it in an outage.
+        for _ in 0..<2
+        where first.backups?.isBeingAsked == true && ClusterHealth(first).acceptsWrites {
             first = await observe(questions)
         }
         guard Transition.mayReplay(first) else { return first }
@@ -125,12 +126,12 @@ package struct PlanningSession: Sendable {
     package func lookAtRest(
         withExtensions: Bool = false, toAct: Bool = false, waiting: @Sendable (String) -> Void
     ) async throws(Refusal) -> Look {
-        let observed = await settling.look(time: time, waiting: waiting) {
+        let observed = await settling.look(at: desired, time: time, waiting: waiting) {
             await see()
         } isUrgent: {
-            guard toAct, desired.rollout.recoveryTimes.startsLeader else { return false }
+            guard toAct else { return false }
             return (try? Look(desired, secrets, $0, for: goal, options: options, key: key))?
-                .onlyStartsLeader == true
+                .isUrgent == true
         }
         return try await lookCloser(at: observed, withExtensions: withExtensions)
     }

@@ -2,6 +2,9 @@
 package struct Judge: Sendable {
     package var check: @Sendable (Guard, Observed) -> Verdict
     package var progress: @Sendable (Condition, Observed) -> Verdict
+    /// Why a condition that is not met cannot become true any more, given whether the action is known to have finished.
+    var deadEnd: @Sendable (Condition, _ isConfirmed: Bool, Observed) -> String? = { _, _, _ in nil
+    }
     /// What else tells why it is not met, once that takes long.
     var reasonNeeds: @Sendable (Condition) -> Set<ReadingNeed> = { _ in [] }
     /// What an action's effects are built from.
@@ -20,6 +23,10 @@ extension Judge {
         self.init(
             check: { Rules.check($0, topology: topology, observed: $1) },
             progress: { Rules.isMet($0, topology: topology, observed: $1) },
+            deadEnd: {
+                Rules(topology: topology, health: ClusterHealth($2)).deadEnd(
+                    of: $0, isConfirmed: $1)
+            },
             reasonNeeds: {
                 if case .leads = $0 { return [.vitals] }
                 return $0.member.map { [.vitalsOf($0)] } ?? []

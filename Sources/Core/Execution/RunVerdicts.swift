@@ -49,7 +49,11 @@ extension Run {
     ) {
         let state = states[position]
         var act = act
-        let progress = progress(of: state, act, seeing: observed)
+        var progress = progress(of: state, act, seeing: observed)
+        if case .wait = progress, let reason = deadEnd(of: position, act, seeing: observed) {
+            // Patroni needs a loop or two to show what has changed.
+            progress = .failing(reason, patience: .seconds(max(30, 3 * observed.turn)))
+        }
         if case .failing = progress {
             act.failingSince = act.failingSince ?? now
         } else {
@@ -84,6 +88,25 @@ extension Run {
         if state.step.done == .commandSucceeded { return .wait(doubt) }
         let missing = state.traits.missingTrace(since: act.before, seeing: observed)
         return missing.map { .wait($0) } ?? judge.progress(state.step.done, observed)
+    }
+
+    /// Why the step's condition cannot become true any more. Another step that has yet to act may still change that.
+    private func deadEnd(of position: Int, _ act: Act, seeing observed: Observed) -> String? {
+        for state in states {
+            switch state.phase {
+            case .guarding, .acting: return nil
+            case .waiting, .verifying, .ended: continue
+            }
+        }
+        let step = states[position].step
+        var isConfirmed = act.doubt == nil
+        // Whatever became of the request, a switchover is over once its leader is gone and another member leads.
+        if case .patroni(.switchover(let from, _)) = step.action, let leader = observed.leader {
+            isConfirmed = isConfirmed || leader != from
+        }
+        return judge.deadEnd(step.done, isConfirmed, observed).map {
+            "\($0). Check the cluster: matriarch status"
+        }
     }
 
     /// The outcome of the act is not known and its condition not met.

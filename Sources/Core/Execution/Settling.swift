@@ -9,18 +9,22 @@ package final class Settling: Sendable {
     package init() { spent = Mutex(.zero) }
 
     /// - Parameters:
+    ///   - desired: the manifest, which also names the members that have no container.
     ///   - waiting: told what is waited for, each time that it changes.
     ///   - observe: one whole look.
     ///   - isUrgent: whether something better than waiting can be done.
     package func look(
-        time: any Timekeeper, waiting: @Sendable (String) -> Void,
+        at desired: Desired? = nil, time: any Timekeeper, waiting: @Sendable (String) -> Void,
         observe: @Sendable () async -> Observed, isUrgent: (Observed) -> Bool = { _ in false }
     ) async -> Observed {
         var told: String?
         while true {
             let began = time.now
             let observed = await observe()
-            guard let motion = Transition.seen(in: observed), !Task.isCancelled,
+            let topology =
+                observed.leaders.isEmpty
+                ? desired.map { Topology(placing: $0, asSeenIn: observed) } : nil
+            guard let motion = Transition.seen(in: observed, of: topology), !Task.isCancelled,
                 spent.withLock({ $0 }) < Transition.patience(observed), !isUrgent(observed)
             else { return observed }
             if motion != told { waiting(motion) }

@@ -88,7 +88,7 @@ final class ImpactAssessment {
         // Upgrades, restores, recoveries and migrations set the disruption and hazards of these steps.
         case is UpgradeLeader, is RecloneReplica, is BringBackData, is SelectPrograms,
             is RestoreData, is SetDataAside, is ForgetLeaders, is OwnTimeline, is FoundEtcd,
-            is MigrationStep, is DropRollbackSlot:
+            is MigrationStep, is DropRollbackSlot, is KillLeader:
             []
         default: [.unknown(task.traits(in: draft.topology).words.object)]
         }

@@ -98,8 +98,11 @@ package struct Observer: ReadingSource {
         await questions.renew(questions.lateAnswers)
         await questions.ask(questions.questionsAfterViews)
         await questions.ask(questions.historyQuestions)
-        for place in questions.configurationPlaces where questions.configuration?.value == nil {
-            await questions.ask([Pages.configuration.at(place)])
+        // If the first member does not answer, the others are likely to be slow too.
+        let places = questions.configurationPlaces
+        for group in [places.prefix(1), places.dropFirst()]
+        where questions.configuration?.value == nil {
+            await questions.ask(group.map(Pages.configuration.at))
         }
         questions.apply(to: &result)
         if observed.nodes.isEmpty {

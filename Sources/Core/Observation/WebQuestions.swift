@@ -172,7 +172,9 @@ struct WebQuestions {
     var questions: [WebQuestion] {
         var questions: [WebQuestion] = []
         if parts.contains(.patroni) {
-            questions += members.values.compactMap(\.place).flatMap(WebQuestion.patroni)
+            questions += members.values.compactMap(\.place).flatMap {
+                waitsForEtcd(at: $0) ? [Pages.member.at($0)] : WebQuestion.patroni($0)
+            }
         }
         if parts.contains(.etcd) {
             questions += etcd.values.compactMap(\.place).flatMap(WebQuestion.etcd)
@@ -183,6 +185,13 @@ struct WebQuestions {
             }
         }
         return questions
+    }
+
+    /// Whether a Patroni has lost an etcd whose members are all stopped. It then answers nothing but `GET /patroni`,
+    /// and each other request takes its whole time limit.
+    private func waitsForEtcd(at place: WebAddress) -> Bool {
+        !etcd.isEmpty && etcd.values.allSatisfy { $0.place == nil }
+            && (try? self[Pages.member, at: place]?.value?.member)?.isClusterUnlocked == true
     }
 
     /// Asks the likely places while the nodes are being probed. Over TLS that takes each server's own certificates,
@@ -300,7 +309,7 @@ struct WebQuestions {
         var leaders: [WebAddress] = []
         var others: [WebAddress] = []
         for (name, subject) in members.sorted(by: { $0.key < $1.key }) {
-            guard let place = subject.place else { continue }
+            guard let place = subject.place, !waitsForEtcd(at: place) else { continue }
             switch member(name, at: place) {
             case .known(let member) where member.role.leads: leaders.append(place)
             case .known, nil: others.append(place)

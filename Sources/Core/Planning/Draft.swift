@@ -124,7 +124,7 @@ package final class Draft {
             after += reloads
             guards += takedown.guards(member, topology.desired.rollout.maxLag)
                 .filter { !guards.contains($0) }
-            if let placed = topology.member(member), !action.removes {
+            if let placed = topology.member(member), !action.removes, takedown.waitsForWork {
                 guards.append(
                     .nothingUnderWay(ContainerAddress(member.service, on: placed.node)))
             }

@@ -10,6 +10,8 @@ package struct Look: Sendable {
     var changesPostgresImage = false
     /// The readings of the members' data that decide which member starts first.
     var dataQuestions: Set<ReadingNeed> = []
+    /// The hazards that were accepted before planning.
+    var accepted: Set<Hazard> = []
 
     package var observed: Observed { health.observed }
     package var topology: Topology { blueprint.topology }
@@ -17,11 +19,29 @@ package struct Look: Sendable {
 
 extension Look {
     /// What an apply would wait for first.
-    package var transition: String? { onlyStartsLeader ? nil : Transition.seen(in: observed) }
+    package var transition: String? { isUrgent ? nil : Transition.seen(in: observed, of: topology) }
+
+    /// Whether writes are failing, and the plan can end that sooner than waiting would.
+    var isUrgent: Bool {
+        guard plan.blockers.isEmpty else { return false }
+        // Without the operator's consent, a leader that is restarting gets its time.
+        if plan.steps.first?.action.task is KillLeader { return accepted.contains(.outage) }
+        if health.whyWritesWait != nil {
+            return plan.steps.contains {
+                if case .patroni(.configure(let patch)) = $0.action {
+                    return !StrictMode.isOn(observed.configuration?.value?.merged(with: patch))
+                }
+                return $0.startsMemberOrEtcd
+            }
+        }
+        return onlyStartsLeader
+            || health.leaders.isEmpty && plan.steps.contains(where: \.startsMemberOrEtcd)
+                && LeaderElection(health, topology).needsHelp
+    }
 
     /// Whether the plan is to start a stopped leader before its key runs out, and the manifest wants that. Any other
     /// change needs a leader to be planned well. Without one, Patroni's settings get no step at all.
-    var onlyStartsLeader: Bool {
+    private var onlyStartsLeader: Bool {
         let desired = topology.desired
         guard desired.rollout.recoveryTimes.startsLeader, let leader = health.stoppedLeader,
             plan.blockers.isEmpty, plan.steps.count == 1,
@@ -46,7 +66,7 @@ extension Look {
                     nil
                 }
             })
-        if let leader,
+        if let leader, health.stuckLeader == nil,
             plan.steps.contains(where: {
                 $0.copiesLeader
                     || withCosts && $0.takesDown(in: topology) == .postgres(leader)
@@ -94,5 +114,14 @@ extension Look {
     package var nodesInTurn: [NodeName] {
         let last = leader.flatMap { topology.member($0)?.node }
         return topology.desired.nodes.map(\.name).puttingLast { $0 == last }
+    }
+}
+
+extension Step {
+    fileprivate var startsMemberOrEtcd: Bool {
+        switch action {
+        case .container(.start, _, .postgres), .container(.start, _, .etcd): true
+        default: false
+        }
     }
 }

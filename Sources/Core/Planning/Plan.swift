@@ -202,6 +202,9 @@ package enum Guard: Hashable, Sendable {
     case canBeSpared(MemberName, maxLag: ByteCount)
     /// The member's Patroni has lost etcd for good: it does not lead, and takes part in no election.
     case outOfTouch(MemberName)
+    /// The member holds the leader lock and serves nobody, and Patroni can promote a replica without it. Unless
+    /// `acceptsLoss`, replication is synchronous.
+    case leaderReplaceable(MemberName, acceptsLoss: Bool)
     /// Patroni says that the member has a pending restart.
     case restartPending(MemberName)
     /// The container is still the one that the plan saw (S9).
@@ -246,6 +249,8 @@ package enum Condition: Hashable, Sendable {
     case memberServes(MemberName)
     /// Some member leads: etcd is back, and Patroni has elected one.
     case someoneLeads
+    /// A member other than this one leads.
+    case leaderReplaced(MemberName)
     /// There is a leader, and it runs this major version of PostgreSQL.
     case leaderRuns(version: Int)
     /// The member streams on the leader's timeline within `maxLag`.

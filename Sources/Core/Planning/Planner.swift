@@ -83,7 +83,16 @@ package enum Planner {
             plan: plan.redacted(by: redactor, onlyQuotes: blueprint.secrets == nil),
             blueprint: blueprint,
             leftAlone: Set(situation.inMaintenance.keys),
-            changesPostgresImage: draft.changesPostgresImage, dataQuestions: draft.dataQuestions)
+            changesPostgresImage: draft.changesPostgresImage, dataQuestions: draft.dataQuestions,
+            accepted: options.accepted)
+    }
+
+    /// The steps and blockers of another goal in the same situation, for advice that names its command.
+    static func draft(of goal: Goal, in situation: Situation) -> Draft {
+        let draft = Draft(situation)
+        GoalStage(draft).plan(goal)
+        review(draft, by: goal.policy)
+        return draft
     }
 
     /// The checks and reports that apply to the steps of any goal.

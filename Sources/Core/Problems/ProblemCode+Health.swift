@@ -24,13 +24,15 @@ extension ProblemCode {
         "no-leader", "The cluster has no leader", kinds: [.cluster],
         cause: """
             No member reports being the leader (primary), so writes are failing. Patroni normally \
-            elects a new leader within 30 seconds. Until there is a leader, Matriarch does not \
+            elects a new leader when the leader lock expires. It cannot if tags exclude every \
+            running replica, if none is a synchronous standby, or if too few standbys run in quorum \
+            mode. The message then gives the reason. Until there is a leader, Matriarch does not \
             recreate healthy members.
             """,
         remedy: """
-            Wait 30 seconds. If members or etcd are stopped, run `matriarch start cluster.yaml`; \
-            the member with the newest data becomes the leader. Otherwise read the logs, and see \
-            what a recovery would do (docs/recover.md):
+            Wait for the election, or bring back a member that `status` names. If members or etcd \
+            are stopped, run `matriarch start cluster.yaml`. Otherwise read the logs, and see what \
+            a recovery would do (docs/recover.md):
 
                 matriarch logs cluster.yaml postgres --errors
                 matriarch recover cluster.yaml --dry-run
@@ -56,14 +58,19 @@ extension ProblemCode {
     static let leaderNotReady = Self(
         "leader-not-ready", "The leader is not accepting connections", kinds: [.cluster],
         cause: """
-            A member holds the leader role, but its PostgreSQL is starting, stopping, has crashed \
-            or is not responding to Patroni in time. A leader that is starting is usually \
-            performing crash recovery.
+            A member holds the leader lock, but its PostgreSQL is starting, stopping, has crashed \
+            or hangs. A leader that is starting is usually performing crash recovery. A leader hangs \
+            if it does not respond to Patroni in time, if a login gets no answer for five seconds, or \
+            if clients wait for WAL and none is flushed for three seconds.
+
+            Patroni fails over once a start has taken `primary_start_timeout`. It does not fail over \
+            from a hung PostgreSQL while it can renew the lock.
             """,
         remedy: """
-            Do not restart a leader that is starting: crash recovery would begin again. Patroni \
-            restarts a crashed PostgreSQL automatically, so restart the container only if its log \
-            stops growing. If PostgreSQL is slow to respond, check the server's load and disk.
+            Check the leader's log, load and disk. Do not restart a leader that is starting: crash \
+            recovery would begin again. To promote a replica now, run the `matriarch switchover` \
+            command that `status` prints (docs/operations.md). With synchronous replication, that \
+            loses no confirmed commit.
             """)
 
     static let etcdStopped = Self(
@@ -209,14 +216,18 @@ extension ProblemCode {
         "synchronous-standby-missing", "Commits are waiting for a synchronous standby",
         kinds: [.cluster],
         cause: """
-            With `synchronous_mode_strict` or `synchronous_standby_names`, every commit waits \
-            until a standby confirms it. Either no replica is streaming, or commits have waited \
-            for confirmation for ten seconds.
+            With synchronous replication, every commit waits until a standby confirms it. Either \
+            commits have waited ten seconds for the standbys that the message names, or no replica \
+            is streaming and `synchronous_mode_strict` or `synchronous_standby_names` requires one.
             """,
         remedy: """
-            Repair a replica; `matriarch plan` shows how. To allow writes until then, set \
-            `postgres.synchronous: { mode: on }`, or set the parameter `synchronous_standby_names` \
-            to `null`, and apply. New rows then exist on only one server.
+            If a standby is named, check its disk, its network and its log. PostgreSQL disconnects a \
+            silent standby after `wal_sender_timeout`, and Patroni then uses another replica.
+
+            If no replica is streaming, repair one; `matriarch plan` shows how. If none can return \
+            soon, apply the setting that `status` prints, which lets commits return without a \
+            standby. New rows then exist on only one server. If the replicas' servers are lost for \
+            good, see docs/replace-server.md.
             """)
 
     static let noRouteToLeader = Self(

@@ -49,13 +49,19 @@ extension Rules {
         case .someoneLeads:
             return health.leader.map(leads)
                 ?? .wait(health.unsettled ?? "no member reports being the leader")
+        case .leaderReplaced(let member):
+            return health.leader == member
+                ? .wait("\(member) is still the leader") : progress(of: .someoneLeads)
         case .leaderRuns(let version):
             let progress = progress(of: .someoneLeads)
             return progress != .holds || observed.leaderVersion == version
                 ? progress : .wait("the leader does not run PostgreSQL \(version)")
         case .streaming(let member, let maxLag):
             return health[member].state == .leads
-                ? .wait("\(member) is the leader") : healthy(member, maxLag: maxLag)
+                ? .failing(
+                    "\(member) is running, but has been promoted meanwhile. The leader has changed,"
+                        + " so the remaining steps need a new plan", patience: .zero)
+                : healthy(member, maxLag: maxLag)
         case .memberHealthy(let member, let maxLag):
             return healthy(member, maxLag: maxLag)
         case .noPendingRestart(let member, let maxLag):
@@ -92,7 +98,8 @@ extension Rules {
             .containerAbsent(let address, _):
             [.node(address.node)]
         case .etcdMemberHealthy, .etcdMemberAbsent: [.etcd]
-        case .leads, .leadsFirst, .memberServes, .someoneLeads, .leaderRuns, .streaming,
+        case .leads, .leadsFirst, .memberServes, .someoneLeads, .leaderReplaced, .leaderRuns,
+            .streaming,
             .memberHealthy,
             .noPendingRestart,
             .restarted,

@@ -35,6 +35,8 @@ extension Rules {
         case .nothingBootstrapped: nothingBootstrapped
         case .canBeSpared(let member, let maxLag): canBeSpared(member, maxLag: maxLag)
         case .outOfTouch(let member): outOfTouch(member)
+        case .leaderReplaceable(let member, let acceptsLoss):
+            leaderReplaceable(member, acceptsLoss: acceptsLoss)
         case .restartPending(let member): restartPending(member)
         case .containerIs(let address, let id): containerIs(address, id)
         case .nothingUnderWay(let address): nothingUnderWay(address)
@@ -61,6 +63,8 @@ extension Rules {
             .outOfTouch, .nothingBootstrapped:
             [.patroni]
         case .canBeSpared(let member, _): [.patroni, .vitalsOf(member)]
+        case .leaderReplaceable(let member, _):
+            [.patroni, .configuration, .etcd, .vitalsOf(member)]
         // Whether the leader's archive fails, too.
         case .canCopyLeader(let member): [.patroni, .vitals, .leaderAccess(member)]
         case .restartPending, .switchoverPossible: [.patroni, .configuration]
@@ -99,9 +103,10 @@ extension Rules {
             guard verdict == .holds else { return verdict }
             let others = othersStreaming(besides: [member], maxLag: maxLag)
             let most = max(.seconds(15), topology.desired.rollout.stepTimeout / 2)
+            // While commits wait for a standby, extra time for the last replica only prolongs the outage.
+            let isPressing = others == .holds || health.whyWritesWait != nil
             return .mustLast(
-                "\(member) may recover by itself",
-                after: min(others == .holds ? time : alone, most))
+                "\(member) may recover by itself", after: min(isPressing ? time : alone, most))
         }
     }
 

@@ -1,7 +1,7 @@
 /// Where nobody leads: what may be taken down to get a leader back.
 extension Rules {
     /// Patroni elects a leader within seconds once the lock is free, which the views tell.
-    private static let election = Duration.seconds(20)
+    private static let electionTime = Duration.seconds(20)
 
     /// S1, S2: with a leader as any repair; without one the member must stand still, and nobody may
     /// name a leader that we cannot hear.
@@ -37,7 +37,8 @@ extension Rules {
                         + topology.desired.compose("restart", name), patience: .seconds(120))
             }
         }
-        return .mustLast("there is no leader; waiting for an election", after: Self.election)
+        if member.recovery == .none, election.isDeadlocked { return .holds }
+        return .mustLast("there is no leader; waiting for an election", after: Self.electionTime)
     }
 
     /// A leader that we cannot hear, and that somebody's view still has.
@@ -62,7 +63,7 @@ extension Rules {
         guard member.answer != nil, member.silence == nil else {
             return health.leaders.contains(name)
                 ? .wait("\(name) is the leader")
-                : .mustLast("\(name) may reconnect to etcd by itself", after: Self.election)
+                : .mustLast("\(name) may reconnect to etcd by itself", after: Self.electionTime)
         }
         return health.leader == nil
             ? .wait("there is no leader, but \(name) can reach etcd and may become the leader")
@@ -81,6 +82,6 @@ extension Rules {
         if let member = able.min() {
             return .wait("there is no leader, but \(member) is running and may become the leader")
         }
-        return .mustLast("there is no leader; waiting for an election", after: Self.election)
+        return .mustLast("there is no leader; waiting for an election", after: Self.electionTime)
     }
 }

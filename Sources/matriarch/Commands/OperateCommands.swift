@@ -10,6 +10,10 @@ struct SwitchoverCommand: AsyncParsableCommand {
             or is not allowed to become the leader, the switchover is refused and the reason is \
             shown.
 
+            A leader that serves nobody, because it hangs or its crash recovery does not end, \
+            cannot hand over. With --accept outage its container is killed instead, and Patroni \
+            promotes a replica. Without synchronous replication, that also needs --accept data-loss.
+
             \(Help.hazards([.outage, .dataLoss, .archiveGap, .endSessions, .unfinished]))
 
             Examples:
@@ -30,7 +34,7 @@ struct SwitchoverCommand: AsyncParsableCommand {
         let to = to
         try await operation.reach { look in
             if let to { return .leader(MemberName(to)) }
-            return .successor(of: try look.present())
+            return .successor(of: try look.leaderToReplace())
         }
     }
 }

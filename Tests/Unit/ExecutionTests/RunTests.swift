@@ -311,6 +311,36 @@ struct RunTests {
     }
 
     /// Members are stopped before etcd is made anew. One that reaches etcd shows that it is there.
+    @Test(
+        "ends a step whose condition can no longer become true, once no other step can change that")
+    func deadEnd() {
+        var judge = Bench.judge
+        judge.deadEnd = { _, isConfirmed, _ in isConfirmed ? "pg-1 has exited" : nil }
+        let start = step("a", .member(.start, "pg-1"), done: .someoneLeads, limit: .seconds(600))
+        let waiting = ["someoneLeads": "notYet:there is no leader"]
+        var bench = Bench([start, step("b", .member(.start, "pg-2"))], judge: judge)
+        bench.performed("a")
+        bench.read("a", waiting)
+        bench.read("a", waiting, after: .seconds(100))
+        bench.performed("b")
+        bench.read("a", waiting)
+        bench.read("a", waiting, after: .seconds(29))
+        #expect(bench.report == nil)
+        bench.read("a", waiting, after: .seconds(1))
+        #expect(
+            bench.report?.steps.first?.outcome
+                == .failed("pg-1 has exited. Check the cluster: matriarch status"))
+
+        // An action whose answer was lost may still be under way.
+        let restart = step(
+            "a", .member(.restart, "pg-1"), done: .someoneLeads, limit: .seconds(600))
+        bench = Bench([restart], judge: judge)
+        bench.performed("a", .unknown("the connection was lost"))
+        bench.read("a", waiting)
+        bench.read("a", waiting, after: .seconds(100))
+        #expect(bench.report == nil)
+    }
+
     @Test("does nothing that builds on a stop which was not made")
     func missingStop() {
         var bench = Bench([

@@ -69,6 +69,8 @@ private struct Container: NodeReader {
         #expect(activity.complaint == "no route" && activity.complainedAt == "22:14:03 UTC")
         let full = try PostgresActivity("full\n".bytes)
         #expect(full.isFull && full.isBusy && !full.isKnown)
+        #expect(full.hang == nil)
+        #expect(try PostgresActivity("hung wal\nup 9\n".bytes).hang == .wal)
         // Silence about it would read as none.
         #expect(try PostgresActivity("{}\ncertificate unknown\n".bytes).certificate?.end == nil)
         #expect(try PostgresActivity("{}\ncertificate none\n".bytes).certificate == nil)
@@ -434,6 +436,7 @@ private struct Container: NodeReader {
             (2, "FATAL:  sorry, too many clients already", true),
             (2, "FATAL:  remaining connection slots are reserved for superusers", true),
             (2, "server closed the connection unexpectedly", true),
+            (2, "connection to server on socket failed: timeout expired", true),
             (1, "ERROR:  canceling statement due to statement timeout", true),
             (2, "FATAL:  role \"postgres\" does not exist", false),
             (2, "FATAL:  Peer authentication failed for user \"postgres\"", false),
@@ -458,6 +461,7 @@ private struct Container: NodeReader {
             """, to: folder.appending(path: "psql"))
         let activity = await Container(folder: folder).activity().value
         #expect(activity?.isBusy == isBusy)
+        #expect(activity?.hang == (words.hasSuffix("timeout expired") ? .login : nil))
         #expect(activity?.isKnown == (status == 0))
         // It was not asked for its certificate, which may be about to end.
         if status != 0 { #expect(activity?.certificate == Certificate()) }

@@ -100,7 +100,8 @@ struct Stage {
         switch words.first {
         case "apply": break
         case "switchover":
-            goal = try .success(names.isEmpty ? .successor(of: look.present()) : .leader(member))
+            goal = try .success(
+                names.isEmpty ? .successor(of: look.leaderToReplace()) : .leader(member))
         case "restart":
             do throws(UnknownName) { goal = .success(try look.restart(of: names)) } catch {
                 goal = .failure(error)
@@ -200,9 +201,15 @@ extension Step {
         }
         let progress = then.map { Rules.isMet(done, topology: topology, observed: $0) }
         let end = "  until \(done.json.words)" + (progress.map { ": \($0.words)" } ?? "")
+        let deadEnd = then.flatMap { observed -> String? in
+            guard case .wait? = progress else { return nil }
+            return Judge(topology).deadEnd(done, true, observed)
+        }
         let head = "\(id)" + (title.map { " (\($0))" } ?? "")
         let held = holds.map { "  while \($0.command.summary) on \($0.node)" }
-        let lines = [head, "  does \(action.json.words)"] + held + rules + [end]
+        let lines =
+            [head, "  does \(action.json.words)"] + held + rules + [end]
+            + (deadEnd.map { ["  dead end: \($0)"] } ?? [])
         return lines.joined(separator: "\n")
     }
 }

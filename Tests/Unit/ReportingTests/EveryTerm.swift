@@ -69,7 +69,7 @@ extension Scenario {
         .task(BringBackData(member: "postgres-2", version: 17)),
         .task(OwnTimeline(member: "postgres-1", data: chosen, verb: .begin)),
         .task(OwnTimeline(member: "postgres-1", data: chosen, verb: .check)),
-        .task(RenewSlot(member: "postgres-2")),
+        .task(RenewSlot(member: "postgres-2")), .task(KillLeader(member: "postgres-1")),
         .task(
             ReconnectContainer(
                 address: ContainerAddress("etcd-1", on: "hil-1"), aliases: ["etcd-1"])),
@@ -124,7 +124,7 @@ extension Scenario {
         .canBeSpared("postgres-1", maxLag: lag),
         .outOfTouch("postgres-1"), .restartPending("postgres-1"), .containerIs(haproxy, id: "c"),
         .containerDown(haproxy), .nothingUnderWay(haproxy),
-        .containerMissing(haproxy),
+        .containerMissing(haproxy), .leaderReplaceable("postgres-1", acceptsLoss: false),
         .healthyCopy(besides: "postgres-1"), .canCopyLeader("postgres-1"),
         .keepsData(haproxy, next: nil, acceptsLoss: false),
         .losesOnly("postgres-1", ["crm.public.cache"]),
@@ -134,7 +134,7 @@ extension Scenario {
     static let everyCondition: [Condition] = [
         .commandSucceeded, .imagePresent("hil-1", image), .containerHealthy(haproxy),
         .containerStopped(haproxy), .leadsFirst("postgres-1"), .memberServes("postgres-1"),
-        .someoneLeads, .leaderRuns(version: 18),
+        .someoneLeads, .leaderReplaced("postgres-1"), .leaderRuns(version: 18),
         .containerAbsent(haproxy, id: "c"), .etcdMemberHealthy("etcd-1", isLearner: true),
         .etcdMemberAbsent("etcd-1"), .leads("postgres-1"), .streaming("postgres-1", maxLag: lag),
         .memberHealthy("postgres-1", maxLag: lag), .noPendingRestart("postgres-1", maxLag: lag),

@@ -239,10 +239,15 @@ extension Observed {
 
 extension Backups {
     package var question: ComponentQuestion? {
+        // On a hung disk the program cannot be killed, and would delay all readings of its container.
         let text = """
-            [ "$(id -u)" = 0 ] || exec \(Self.program) look
-            export HOME=\(Spilo.paths.home)
-            exec setpriv --reuid postgres --regid postgres --init-groups \(Self.program) look
+            export PGCONNECT_TIMEOUT=5
+            look() {
+              [ "$(id -u)" = 0 ] || exec timeout 12 \(Self.program) look
+              export HOME=\(Spilo.paths.home)
+              exec timeout 12 setpriv --reuid postgres --regid postgres --init-groups \(Self.program) look
+            }
+            { look </dev/null 2>&1 & } | timeout 11 cat
 
             """
         return .inspection(

@@ -44,6 +44,13 @@ struct GoalStage: Stage {
         }
         IdentityStage(draft).refuse()
         guard MemberStage(draft).isSettled(), draft.blockers.isEmpty else { return }
+        switch (goal, situation.health.stuckLeader) {
+        case (.successor(let old), let stuck?) where old == stuck:
+            return LeaderReplacement(draft).replace(stuck)
+        case (.leader(let name), let stuck?) where name != stuck:
+            return LeaderReplacement(draft).replace(stuck, with: name)
+        default: break
+        }
         guard let leader = situation.health.leader else {
             return draft.block(
                 code: situation.unknownNodes.isEmpty ? situation.leaderCode : situation.unseenCode,

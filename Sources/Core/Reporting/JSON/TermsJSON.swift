@@ -93,6 +93,7 @@ extension Guard {
         case .etcdLosesNothing(let name): .term("etcd_loses_nothing", etcd: name)
         case .nothingBootstrapped: .term("nothing_bootstrapped")
         case .outOfTouch(let name): .term("out_of_touch", member: name)
+        case .leaderReplaceable(let name, _): .term("leader_replaceable", member: name)
         case .restartPending(let name): .term("restart_pending", member: name)
         case .stillBroken(let name): .term("still_broken", member: name)
         case .brokenOrOthersStreaming(let name, let lag):
@@ -130,6 +131,7 @@ extension Condition {
         case .leadsFirst(let name): .term("leads_first", member: name)
         case .memberServes(let name): .term("member_serves", member: name)
         case .someoneLeads: .term("someone_leads")
+        case .leaderReplaced(let name): .term("leader_replaced", member: name)
         case .leaderRuns(let version): .term("leader_runs", ["version": .int(Int64(version))])
         case .streaming(let name, let lag): .term("streaming", member: name, lag: lag)
         case .memberHealthy(let name, let lag): .term("member_healthy", member: name, lag: lag)

@@ -4,7 +4,10 @@ extension PostgresActivity {
         let lines = output.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         let first = lines.first ?? []
         isFull = first.elementsEqual("full".utf8)
-        isBusy = isFull || first.elementsEqual("busy".utf8)
+        if first.starts(with: "hung ".utf8) {
+            hang = Hang(rawValue: Self.words(first.dropFirst(5)))
+        }
+        isBusy = isFull || hang != nil || first.elementsEqual("busy".utf8)
         if !isBusy, !first.isEmpty {
             isKnown = true
             read(try Answer("PostgreSQL", Array(first)).json)

@@ -5,6 +5,8 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     package var isKnown = false
     /// It was asked, and took too long to answer or had no connection left.
     package var isBusy = false
+    /// Why it serves nobody although it runs; `nil` if nothing shows that.
+    var hang: Hang?
     /// It was asked, and refused even its superuser: every connection is taken.
     package var isFull = false
     /// What ordinary roles have of its connections.
@@ -126,6 +128,13 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     var isOnOtherTimeline: Bool {
         complaint?.contains("is not a child of this server's history") == true
             || complaint?.contains("does not contain minimum recovery point") == true
+    }
+
+    enum Hang: String, Sendable, Codable {
+        /// A login got no answer within five seconds.
+        case login
+        /// Clients wait for WAL to be written, and none was flushed for three seconds.
+        case wal
     }
 
     package struct Connections: Equatable, Sendable, Codable {

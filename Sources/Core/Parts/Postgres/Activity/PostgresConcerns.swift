@@ -20,6 +20,7 @@ extension Concerns {
                     name,
                     "is refusing all connections, including Matriarch's: all connection"
                         + " slots are in use")
+            case .known where name == health.stuckLeader: break
             // One that does not serve says why elsewhere.
             case .known(let activity) where leads:
                 unasked(

@@ -1,8 +1,8 @@
 # shellcheck shell=sh disable=SC2015,SC2154
 # Reports what a member's PostgreSQL is doing. Runs in the member's container, after activity_log.sh.
 #
-# The first line is JSON, `full`, `busy`, or empty if PostgreSQL will not answer. Every other line begins with a word
-# that says what it is about, or with the time of a log record.
+# The first line is JSON, `full`, `busy`, `hung login`, `hung wal`, or empty if PostgreSQL will not answer. Every other
+# line begins with a word that says what it is about, or with the time of a log record.
 #
 # Parameters: `programs`, the directory of PostgreSQL's versions; `activity_sql`; `database_sql`, which may be empty;
 # `fence_program`.
@@ -20,6 +20,7 @@ report_activity() {
     # A refused login is permanent. Every other failure to connect, such as a lack of memory, can pass.
     case $status:$said in
         0:*) ;;
+        2:*"timeout expired"* | 2:*"failed: Resource temporarily unavailable"*) echo hung login ;;
         2:*"does not exist"* | 2:*authentication* | 2:*password* | 2:*pg_hba* | 2:*"not permitted"* | 2:*"No such file"*)
             echo ;;
         2:*"too many clients"* | 2:*"connection slots"*) echo full ;;
@@ -99,7 +100,7 @@ exec 3>&1 2>/dev/null
 # Debian's wrapper for psql takes longer than the queries.
 ! read -r version <"$PGDATA/PG_VERSION" || PATH=$programs/$version/bin:$PATH
 # Without its own time limit, a query continues after psql was terminated.
-export PGAPPNAME=matriarch PGOPTIONS='--search_path=pg_catalog -c statement_timeout=5s'
+export PGAPPNAME=matriarch PGCONNECT_TIMEOUT=5 PGOPTIONS='--search_path=pg_catalog -c statement_timeout=5s'
 report_activity
 report_corruption
 report_certificate
@@ -110,7 +111,7 @@ case $state in stopping*)
     grep -aohE '^postgres: .*archiver archiving [0-9A-F]+' /proc/[0-9]*/cmdline | sed 's/.* /stopping /' ;;
 esac
 now=$(date +%s)
-[ -z "$database_sql" ] || report_databases
+[ -z "$database_sql" ] || [ "$status" = 2 ] || report_databases
 case $start in *[!0-9]*) start= ;; esac
 [ -z "$start" ] || echo "up $((now - start))"
 report_log

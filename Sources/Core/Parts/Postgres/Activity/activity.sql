@@ -2,6 +2,15 @@
 -- See PostgresActivity.swift for the fields. Older versions lack some columns, so those are read from the row's JSON.
 -- Each view is read once, because planning each use takes longer than reading it.
 -- Parameters: `database`, `pooler_role`; `parameters`, a list with commas, or * for all; `roles`, a JSON array.
+-- The queries below can block on a hung disk. The pause is made only if a client has waited for WAL for a while.
+SELECT CASE WHEN NOT pg_is_in_recovery() AND EXISTS (SELECT FROM pg_stat_activity
+    WHERE backend_type = 'client backend' AND wait_event ILIKE 'wal%' AND query_start < now() - interval '5 seconds')
+  THEN (SELECT pg_current_wal_flush_lsn() = flushed FROM (SELECT pg_current_wal_flush_lsn() AS flushed, pg_sleep(3)) AS earlier)
+  ELSE false END AS is_hung \gset
+\if :is_hung
+\echo hung wal
+\quit
+\endif
 WITH sessions AS MATERIALIZED (SELECT * FROM pg_stat_activity),
 replication_slots AS MATERIALIZED (SELECT * FROM pg_replication_slots),
 settings AS MATERIALIZED (SELECT * FROM pg_settings),

@@ -37,8 +37,7 @@ package struct ClusterHealth: Sendable {
 
     /// Who still has the leader's key in etcd, although its container was stopped.
     var stoppedLeader: MemberName? {
-        let named = Set(observed.views.values.compactMap(\.value).flatMap(\.leaders))
-        return leaders.isEmpty && named.count == 1 ? named.first { self[$0].wasStopped } : nil
+        leaders.isEmpty ? lockHolder.flatMap { self[$0].wasStopped ? $0 : nil } : nil
     }
 
     package var isPaused: Bool {

@@ -18,7 +18,9 @@ extension Concerns {
                 continue
             }
             // A leader that does not serve is an outage, and told as that.
-            guard !health.isSound(name), name != health.leader else { continue }
+            guard !health.isSound(name), name != health.leader, name != health.stuckLeader else {
+                continue
+            }
             switch health[name].state {
             case .notStreaming(let reason, let state):
                 // Without a leader there is nothing to stream from. That is told, or nobody could look.

@@ -49,32 +49,10 @@ struct Successors {
             let here = answer.receivedLocation ?? answer.location
         else { return nil }
         // Patroni compares with what the leader wrote into etcd up to a turn ago: a moment's lag is none.
-        let most = max(maximumLagOnFailover, maxLag)
+        let most = max(observed.maximumLagOnFailover, maxLag)
         let lag = ByteCount(max(0, end.distance(since: here)))
         return lag > most
             ? "it is \(lag.rounded) behind, which exceeds maximum_lag_on_failover" : nil
-    }
-
-    /// Patroni promotes no replica that lacks more WAL than this.
-    private var maximumLagOnFailover: ByteCount {
-        ByteCount(observed.configuration?.value?["maximum_lag_on_failover"]?.integer ?? 1 << 20)
-    }
-
-    /// Why no election can succeed, where every running member that may lead lacks too much of the last
-    /// leader's WAL; `nil` otherwise, also where a lag or the limit is unknown.
-    var whyAllAreTooFarBehind: String? {
-        let candidates = health.members.values.filter {
-            ($0.answer != nil || $0.isSilent) && !Rules.mayNotLead($0.name, topology, observed)
-        }.map(\.name).sorted()
-        let lags = candidates.compactMap { name in
-            health.lagBehindLastLeader(name).flatMap {
-                $0 > maximumLagOnFailover ? "\(name) by \($0.rounded)" : nil
-            }
-        }
-        guard observed.configuration?.value != nil, !lags.isEmpty, lags.count == candidates.count
-        else { return nil }
-        return "the replicas are too far behind to be promoted (\(lags.joined(separator: ", "));"
-            + " maximum_lag_on_failover is \(maximumLagOnFailover.rounded))"
     }
 
     /// Those first that have disk space and their watchdog, of those the ones that are not far behind, then the highest
@@ -129,10 +107,7 @@ extension ClusterHealth {
     /// the member's own `GET /cluster` (S14). Patroni compares with the position that the leader last
     /// wrote to etcd, which is up to one loop older than the leader's end.
     func lagBehindLastLeader(_ name: MemberName) -> ByteCount? {
-        guard leaders.isEmpty, let view = observed.views[name]?.value, view.leaders.isEmpty,
-            case .known(let lag)? = view.members.first(where: { $0.name == name })?.lag
-        else { return nil }
-        return lag
+        lockHolder == nil && leaders.isEmpty ? observed.listedLag(of: name) : nil
     }
 
     /// The target of a switchover that may go to one of several members: the one that leads already,

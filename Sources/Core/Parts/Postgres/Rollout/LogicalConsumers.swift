@@ -20,7 +20,9 @@ enum LogicalConsumers {
 extension Facts {
     /// What precedes an action that stops the leader's PostgreSQL.
     func watchConsumers(before action: Action) throws -> [Effect] {
-        guard let leader = observed.leader, let place = try? seen(leader) else { return [] }
+        guard let leader = observed.leader, let place = try? seen(leader),
+            !(action.task is KillLeader)
+        else { return [] }
         let traits = action.traits(in: topology)
         guard traits.cutover == .upgrade || traits.takesDown == .postgres(leader)
         else {

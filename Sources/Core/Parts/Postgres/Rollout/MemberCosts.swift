@@ -70,7 +70,7 @@ extension Draft {
             guard case .postgres(let name) = step.takesDown(in: topology), !members.contains(name)
             else { continue }
             members.append(name)
-            tellOfWork(in: name, isCutOff: step.action.removes)
+            tellOfWork(in: name, isCutOff: step.action.removes || step.action.task is KillLeader)
         }
         comparePoolerWithNextLeaders()
         if let leader = situation.health.leader, !members.contains(leader) {

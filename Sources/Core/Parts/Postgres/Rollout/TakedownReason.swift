@@ -16,6 +16,8 @@ enum TakedownReason {
     case nobodyLeads
     /// Its Patroni has lost etcd, and does not go back by itself.
     case isOutOfTouch
+    /// It holds the leader lock and serves nobody, and the operator has asked for another leader.
+    case servesNobody(acceptsLoss: Bool)
     /// It is the only member.
     case isAlone
     /// Its server is to be switched off, and every member on the others streams.
@@ -46,6 +48,7 @@ enum TakedownReason {
         case .nobodyLeads: [.canBeSpared(name, maxLag: maxLag)]
         case .isOutOfTouch:
             [.outOfTouch(name), .brokenOrOthersStreaming(name, maxLag: maxLag)]
+        case .servesNobody(let acceptsLoss): [.leaderReplaceable(name, acceptsLoss: acceptsLoss)]
         case .serverRests(let node):
             [
                 .clusterSettled, .notLeading(name),
@@ -56,13 +59,16 @@ enum TakedownReason {
         }
     }
 
+    /// Whether a recovery, clone or backup in the member's container has to finish first.
+    var waitsForWork: Bool { if case .servesNobody = self { false } else { true } }
+
     var cost: Disruption {
         switch self {
         case .othersStream, .isBroken, .isBrokenOrOthersStream, .nobodyLeads, .isOutOfTouch,
             .serverRests:
             .replicaRestart
         case .handsOver, .leads: .writePause
-        case .isAlone, .allStops: .outage
+        case .isAlone, .allStops, .servesNobody: .outage
         case .isNew: .none
         }
     }

@@ -2,7 +2,7 @@
 /// middle of it asks for repairs that nobody needs a moment later, or for none at all.
 package enum Transition {
     /// In a line, for people; `nil` when the cluster is at rest, or when nobody could say so.
-    package static func seen(in observed: Observed) -> String? {
+    package static func seen(in observed: Observed, of topology: Topology? = nil) -> String? {
         let health = ClusterHealth(observed)
         // In a pause Patroni starts nothing, and elects nobody.
         guard !health.isPaused else { return nil }
@@ -11,13 +11,14 @@ package enum Transition {
         {
             return "Patroni's failsafe mode has not ended yet"
         }
-        let members = members(health)
+        var members = members(health)
+        if awaitsElection(health, topology) { members.append("no member reports being the leader") }
         let moving = members.isEmpty ? lost(health) : members
         return moving.isEmpty ? nil : moving.joined(separator: "; ")
     }
 
     private static func members(_ health: ClusterHealth) -> [String] {
-        var moving = health.members.sorted { $0.key < $1.key }.compactMap { name, member in
+        health.members.sorted { $0.key < $1.key }.compactMap { name, member in
             switch member.state {
             case .notStreaming(let reason, let state):
                 // A clone, a replay of a log may take hours: they are not waited for. Whoever streams on another
@@ -30,10 +31,6 @@ package enum Transition {
             case .leads, .streams, .replays, .unseen: nil
             }
         }
-        if health.leaders.isEmpty, mayElect(health) {
-            moving.append("no member reports being the leader")
-        }
-        return moving
     }
 
     /// A way in looks for the leader several times a second. Where it does not find it by then, something
@@ -65,32 +62,24 @@ package enum Transition {
         let health = ClusterHealth(observed)
         if members(health).isEmpty, !lost(health).isEmpty { return .seconds(5) }
         let settings = observed.configuration?.value
-        let ttl = max(settings?["ttl"]?.integer ?? 30, 20)
         let backoff = max(settings?["primary_race_backoff"]?.integer ?? 0, 0)
-        return .seconds(min(ttl, 120) + min(backoff, 120) + 5)
+        return .seconds(min(observed.ttl, 120) + min(backoff, 120) + 5)
     }
 
     /// Replicas look for a leader whose Postgres was gone every five seconds
     /// (`wal_retrieve_retry_interval`).
     private static func leaderIsNew(_ health: ClusterHealth) -> Bool {
-        guard let leader = health.leading?.answer,
-            let now = leader.answeredAt, let text = leader.startedAt,
-            // Patroni writes a blank between date and time.
-            let started = Moments.seconds(
-                of: text.replacing(" ", with: "T", maxReplacements: 1))
-        else { return false }
-        return (0..<15).contains(now - started)
+        health.leading?.answer?.uptime.map { (0..<15).contains($0) } ?? false
     }
 
     /// Patroni's port is open within seconds of its container's start. A member that does not answer
     /// for longer is not waited for: the plan says what it needs.
     private static let opening = Duration.seconds(30)
 
-    /// Everything was seen, etcd has its quorum, and somebody runs who reaches it and could take the lead.
-    private static func mayElect(_ health: ClusterHealth) -> Bool {
-        Rules.etcdMembers(health.observed) != nil
-            && health.observed.nodes.values.allSatisfy { $0.value != nil }
-            && health.members.values.contains { $0.runsAlone && $0.silence == nil }
+    /// Each observation takes long while a server is unreachable, so nothing is waited for then.
+    private static func awaitsElection(_ health: ClusterHealth, _ topology: Topology?) -> Bool {
+        health.leaders.isEmpty && health.observed.nodes.values.allSatisfy { $0.value != nil }
+            && LeaderElection(health, topology).obstacle == nil
     }
 }
 

@@ -11,7 +11,7 @@ plan: |
 seen: { postgres-1: { state: starting } }
 plan: |
   blocked: [server-unreachable] crm: node-3 could not be checked; expected every server to be reachable before anything is started. To do: Make the server reachable, then try again. If it is permanently lost, make sure that it stays powered off, and remove it from the manifest.
-  alarm: postgres-1 is starting
+  alarm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting
   alarm: postgres-2 is not running: its container has exited
   alarm: etcd-2 is not running: its container has exited
   alarm: haproxy on node-2 has exited

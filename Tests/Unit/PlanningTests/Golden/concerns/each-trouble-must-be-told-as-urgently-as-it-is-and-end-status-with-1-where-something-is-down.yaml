@@ -286,13 +286,13 @@ applied: {}
 seen: { postgres-1: { state: starting } }
 concerns: |
   exit 1
-  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting. To do: check the log: matriarch logs postgres-1 --errors
+  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting. To do: check the log: matriarch logs postgres-1 --errors. Patroni fails over once the start has taken 300 s (primary_start_timeout). To replace the leader now: matriarch switchover --accept data-loss,outage
 ---
 # A leader that is too slow.
 seen: { postgres-1: { state: unknown } }
 concerns: |
   exit 1
-  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is not answering Patroni in time. To do: check the log: matriarch logs postgres-1 --errors
+  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is not answering Patroni in time. To do: check the log: matriarch logs postgres-1 --errors. Patroni does not fail over while it can renew the leader lock. To replace the leader now: matriarch switchover --accept data-loss,outage
 ---
 # No synchronous replica yet.
 applied: {}

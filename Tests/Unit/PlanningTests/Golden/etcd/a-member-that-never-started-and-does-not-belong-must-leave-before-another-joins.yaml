@@ -23,6 +23,7 @@ details: |
     does etcd remove etcd_member=8e9e05c5
     if etcd_healthy besides=["8e9e05c5"]
     until etcd_member_absent etcd_member=8e9e05c5: wait("etcd still lists 8e9e05c5")
+    dead end: etcd lists 8e9e05c5 again
 ---
 later: { etcd-1 etcd-2 etcd-3: { members: { "": null } } }
 only: ["remove-etcd:"]

@@ -12,6 +12,7 @@ details: |
     does etcd remove etcd_member=etcd-5
     if etcd_healthy besides=["etcd-5"]
     until etcd_member_absent etcd_member=etcd-5: wait("etcd still lists etcd-5")
+    dead end: etcd lists etcd-5 again
 ---
 later: { etcd-2: refused }
 only: ["remove-etcd:etcd-5"]
@@ -20,3 +21,4 @@ details: |
     does etcd remove etcd_member=etcd-5
     if etcd_healthy besides=["etcd-5"]: wait("etcd member etcd-2 is not healthy: refused")
     until etcd_member_absent etcd_member=etcd-5: wait("etcd still lists etcd-5")
+    dead end: etcd lists etcd-5 again

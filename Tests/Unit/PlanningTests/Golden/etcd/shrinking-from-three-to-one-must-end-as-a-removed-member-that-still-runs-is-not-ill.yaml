@@ -38,13 +38,16 @@ details: |
     does etcd remove etcd_member=etcd-3
     if etcd_healthy besides=["etcd-3"]
     until etcd_member_absent etcd_member=etcd-3: wait("etcd still lists etcd-3")
+    dead end: etcd lists etcd-3 again
   remove:etcd-2@node-2
     does container remove container_id=id-etcd-2 node=node-2 role=etcd service=etcd-2
     if container_is container_id=id-etcd-2 node=node-2 service=etcd-2
     if etcd_forgot etcd_member=etcd-2
     until container_absent container_id=id-etcd-2 node=node-2 service=etcd-2: wait("etcd-2 on node-2 still exists")
+    dead end: etcd-2 on node-2 is running again
   remove:etcd-3@node-3
     does container remove container_id=id-etcd-3 node=node-3 role=etcd service=etcd-3
     if container_is container_id=id-etcd-3 node=node-3 service=etcd-3
     if etcd_forgot etcd_member=etcd-3: wait("etcd still lists etcd-3")
     until container_absent container_id=id-etcd-3 node=node-3 service=etcd-3: wait("etcd-3 on node-3 still exists")
+    dead end: etcd-3 on node-3 is running again

@@ -11,3 +11,4 @@ details: |
     if nothing_under_way node=node-3 service=postgres-3
     if can_copy_leader member=postgres-3: refused("Patroni is paused (maintenance mode)")
     until streaming member=postgres-3: wait("postgres-3 is stopped, and Patroni is paused (maintenance mode), so it does not start members until you run matriarch resume")
+    dead end: Patroni is paused, and does not start postgres-3 until you run matriarch resume

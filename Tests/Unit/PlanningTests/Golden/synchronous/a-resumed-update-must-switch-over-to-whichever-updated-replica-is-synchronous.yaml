@@ -23,3 +23,4 @@ details: |
     if nothing_under_way node=node-1 service=postgres-1
     if loses_only known=[] member=postgres-1
     until leads member=postgres-2: wait("postgres-1 reports being the leader")
+    dead end: postgres-1 has become the leader instead of postgres-2
