@@ -103,10 +103,15 @@ extension Concerns {
         let configuration = observed.configuration?.value
         guard let cause = StrictMode.setting(in: configuration) else { return "" }
         let mode = Rules.synchronousStandbys(configuration) == .max ? "quorum" : "on"
+        // Without the fence's corrections, Patroni keeps waiting after strict mode has ended.
+        let hasFence = situation.topology.members.allSatisfy {
+            observed.container($0.address)?.mounts.contains { $0.target == Fence.module.target }
+                != false
+        }
         let setting =
             cause == StrictMode.standbyNames
             ? "the parameter synchronous_standby_names: null"
-            : "postgres.synchronous: { mode: \(mode) }"
+            : "postgres.synchronous: \(hasFence ? "{ mode: \(mode) }" : "false")"
         return
             ". If no replica can return soon, allow writes without one: set \(setting) and apply."
             + " New rows will exist on only one server"

@@ -1,5 +1,6 @@
 """The fence's first part, loaded into the image's Patroni as in a member, and what PostgreSQL makes of its result."""
 
+import json
 import pathlib
 import subprocess
 import tempfile
@@ -29,6 +30,31 @@ written = open(file).read().split("'")[1]
 server._cluster_info_state = {"synchronous_standby_names": written}
 print(written, server.synchronous_standby_names(), sep="\\n")
 """
+# Runs Patroni's own cycle on a leader without any replica, and prints the value that it leaves.
+CYCLE = """
+import json, sys
+from unittest.mock import MagicMock
+from patroni import global_config
+from patroni.dcs import Cluster, ClusterConfig, Status, SyncState
+from patroni.ha import Ha
+from patroni.postgresql.sync import SyncHandler
+
+mode, is_strict, value = json.loads(sys.argv[1])
+parameters, name = {"synchronous_standby_names": value}, "synchronous_standby_names"
+server = MagicMock(state="running", pg_stat_replication=list, last_operation=int, get_primary_timeline=lambda: 1,
+                   synchronous_standby_names=lambda: parameters[name] or "")
+server.name, server.sync_handler, server.config._server_parameters = "a", SyncHandler(server), parameters
+server.config.set_synchronous_standby_names = lambda value: parameters.update({name: value})
+loop = Ha.__new__(Ha)
+settings = ClusterConfig(1, {"synchronous_mode": mode, "synchronous_mode_strict": is_strict}, 1)
+loop.cluster = Cluster("1", settings, None, Status.empty(), [], None, SyncState(1, "a", None, 0), None, None)
+loop.state_handler, loop.dcs, loop._promote_timestamp = server, MagicMock(loop_wait=2), 0
+global_config.update(loop.cluster)
+if value is None:
+    loop.process_sync_replication_prepromote()
+loop.process_sync_replication()
+print(parameters[name])
+"""
 MEMBERS = '__any_member__,"postgres-2","postgres-3"'
 
 
@@ -50,6 +76,15 @@ class MembersOnly(Member):
         self.assertEqual(self.written_and_read("on", '"postgres-2"'), ['"postgres-2"'] * 2)
         self.assertEqual(self.written_and_read("off", "*"), ["*", "*"])
         self.assertEqual(self.written_and_read("on", "*", program="other"), ["*", "*"])
+
+    def test_a_leader_without_replicas_waits_exactly_in_strict_mode(self):
+        (self.folder / "patroni").write_text(CYCLE)
+        for mode, is_strict, before, after in [
+            ("quorum", True, None, "ANY 1 (*)"), ("quorum", True, "ANY 1 (*)", "ANY 1 (*)"), (True, True, None, "*"),
+            ("quorum", False, None, "None"), ("quorum", False, "ANY 1 (*)", "None"), (True, False, "*", "None"),
+        ]:
+            with self.subTest(mode=mode, is_strict=is_strict, before=before):
+                self.assertEqual(run("python3", self.folder / "patroni", json.dumps([mode, is_strict, before])), after)
 
     def test_postgres_lets_a_member_confirm_commits_and_no_other_client(self):
         sql(f"alter system set synchronous_standby_names = '{self.written_and_read('quorum', 'ANY 1 (*)')[0]}'")

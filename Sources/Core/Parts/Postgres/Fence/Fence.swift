@@ -11,7 +11,7 @@ enum Fence {
         source: .path(path), target: Spilo.paths.services + "/fence/run", isReadOnly: true)
 
     /// Python imports the same file into Patroni from here, for its first part, `members_only.py`.
-    private static let module = VolumeMount(
+    static let module = VolumeMount(
         source: .path(path), target: "/usr/lib/python3/dist-packages/usercustomize.py",
         isReadOnly: true)
 

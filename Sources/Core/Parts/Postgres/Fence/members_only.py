@@ -2,7 +2,10 @@
 
 While no replica streams, Patroni up to 4.1.4 writes `*` into synchronous_standby_names. Any replication client then
 confirms commits, also one that keeps no copy. This code writes the members' names instead, and shows Patroni its `*`
-again when it reads the parameter, so none of Patroni's decisions change.
+again when it reads the parameter.
+
+It also corrects two transitions of those versions: in quorum mode, a leader that is promoted without any replica
+ignores strict mode, and the `*` outlasts the end of strict mode.
 
 It is the first part of the fence's program, which Python also imports as `usercustomize` at each start.
 """
@@ -16,9 +19,6 @@ MARKER = "__any_member__"
 
 
 def restrict_wildcard() -> None:
-    sync = importlib.import_module("patroni.postgresql.sync")
-    if hasattr(sync, "SYNC_STRICT_PLACEHOLDER"):
-        return
     settings = importlib.import_module("patroni.global_config")
     server = importlib.import_module("patroni.postgresql").Postgresql
     writer = importlib.import_module("patroni.postgresql.config").ConfigWriter
@@ -44,10 +44,31 @@ def restrict_wildcard() -> None:
     writer.write_param = write_members
 
 
+def follow_strict_mode(handler: Any) -> None:
+    settings = importlib.import_module("patroni.global_config")
+    loop = importlib.import_module("patroni.ha").Ha
+    set_names, process = handler.set_synchronous_standby_names, loop.process_sync_replication
+
+    def require_standbys(self: Any, names: Any, num: Any = None) -> None:
+        # Only Patroni 4 passes a number.
+        set_names(self, names, *([] if num is None else [max(num, settings.min_synchronous_nodes)]))
+
+    def end_wildcard(self: Any) -> None:
+        process(self)
+        names = self.state_handler.config._server_parameters.get("synchronous_standby_names") or ""
+        if "*" in names and settings.is_synchronous_mode and not settings.is_synchronous_mode_strict:
+            self.state_handler.config.set_synchronous_standby_names(None)
+
+    handler.set_synchronous_standby_names, loop.process_sync_replication = require_standbys, end_wildcard
+
+
 if __name__ == "usercustomize":
     with open("/proc/self/cmdline", "rb") as command:
         is_patroni = any(word.endswith(b"/patroni") for word in command.read().split(b"\0")[:2])
     if is_patroni and tuple(map(int, importlib.import_module("patroni.version").__version__.split(".")[:2])) >= (3, 3):
-        restrict_wildcard()
+        sync = importlib.import_module("patroni.postgresql.sync")
+        if not hasattr(sync, "SYNC_STRICT_PLACEHOLDER"):
+            restrict_wildcard()
+            follow_strict_mode(sync.SyncHandler)
     # Python ignores this error. It keeps the fence's own imports out of every other program.
     raise ImportError(name=__name__)
