@@ -142,7 +142,7 @@ extension ProblemCode {
             files, especially those in `pg_wal`.
 
             PostgreSQL cannot shut down cleanly on a full disk. Unless every commit waits for a \
-            synchronous standby, the switchover can lose the last commits, and also requires \
+            synchronous standby that then becomes the leader, the switchover can lose the last commits, and also requires \
             `--accept data-loss`. To avoid that, free up disk space first. You must also do so in \
             the middle of a rolling update, because the replica's new image is checked on the \
             leader's server. Do not use `patronictl switchover`, which can hang on a full disk.

@@ -123,10 +123,14 @@ struct RolloutStage: Stage {
         let crashLosesCommits =
             situation.health.hasUnconfirmedCommits(in: situation.desired)
             || synchronousStandbys == 0
+            // Patroni promotes the named member although another one of the quorum may have more.
+            || synchronousStandbys == .max
+                && situation.topology.members.count - 1
+                    > Rules.confirmingStandbys(draft.costs.strictMode.configuration)
         let loss: Cause? =
             crashLosesCommits && situation.hasFullDisk(old)
             ? .topology(
-                "\(old) cannot shut down cleanly on its full disk, so commits that no replica has"
+                "\(old) cannot shut down cleanly on its full disk, so commits that \(synchronousStandbys == .max ? "\(new) has not" : "no replica has")"
                     + " received by then are lost") : nil
         // Consent to the loss of unlogged rows or slots does not extend to commits.
         let isAccepted =
