@@ -19,7 +19,9 @@ struct LeaderRace {
     /// or etcd's `/sync` key is in force. With that key, Patroni promotes only a member that has every confirmed
     /// commit. The configuration alone does not show that the key exists, but a member that is listed in it does.
     var isSafe: Bool {
-        !health.leaders.isEmpty
+        // Patroni replaces a leader that does not recover, and only a synchronous mode makes that harmless.
+        let isSynchronous = Rules.synchronousStandbys(health.observed.configuration?.value) > 0
+        return health.leaders.contains { isSynchronous || health[$0].serves }
             || contenders.contains { name in
                 guard let answer = health[name].answer else { return false }
                 return answer.isSyncStandby || [.syncStandby, .quorumStandby].contains(answer.role)
