@@ -36,7 +36,7 @@ package struct RollingMaintenance: Sendable {
             // Two servers that are both partly stopped would each wait for the other.
             for node in nodes.dropFirst()
             where stopped.contains(node) && !look.leftAlone.contains(node) {
-                try await runner.reach(.working(node), isConfirmed: true)
+                try await reach(.working(node), losingOnly: losses, by: runner)
             }
         }
         for node in nodes {
@@ -59,8 +59,10 @@ package struct RollingMaintenance: Sendable {
     }
 
     private static func losses(in plan: Plan) -> [String] {
-        plan.steps.flatMap(\.impacts).filter { $0.hazard == .dataLoss }.map(\.text)
-            .withoutDuplicates
+        plan.steps.filter { $0.hazards.contains(.dataLoss) }.flatMap { step in
+            let named = step.impacts.filter { $0.hazard == .dataLoss }.map(\.text)
+            return named.isEmpty ? step.causes.map(\.description) : named
+        }.withoutDuplicates
     }
 
     /// The user confirms only once, so `--accept data-loss` covers only the losses that were shown then.
