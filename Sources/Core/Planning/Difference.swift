@@ -194,8 +194,12 @@ package struct ContainerDifference {
             mount.source = mount.source.below(project.directory)
             return mount
         }
+        // The fence's second mount belongs to its program, and counts only where that does.
+        func isCompared(_ mount: VolumeMount) -> Bool {
+            fenceProgram != nil || mount.target != Fence.module.target
+        }
         return live.mounts.hasFence && wanted.hasFence
-            ? list(.volumes, live.mounts, wanted)
+            ? list(.volumes, live.mounts.filter(isCompared), wanted.filter(isCompared))
             : list(.volumes, live.mounts.withoutFence, wanted.withoutFence)
     }
 
