@@ -13,6 +13,7 @@ import Testing
             nodes:
               a: { address: 10.0.0.1, \(zone.isEmpty ? "" : "zone: east") }
               b: { address: 10.0.0.2, \(zone.isEmpty ? "" : "zone: \(zone)") }
+              c: { address: 10.0.0.3, \(zone.isEmpty ? "" : "zone: \(zone)") }
             secrets: { superuser: { env: A }, replication: { env: B } }
             etcd: { image: "etcd:v3.5.33", members: { etcd-1: { node: a } } }
             postgres: { image: "spilo-17:\(tag)", database: shop, replicas: \(replicas), \(postgres) }
@@ -49,6 +50,16 @@ import Testing
     func mode(replicas: Int, keys: String, expected: String) throws {
         let found = try configuration(keys, replicas: replicas)
         #expect(values(found, "synchronous_mode", "synchronous_mode_strict") == expected)
+    }
+
+    @Test("where a server has two members, each commit reaches another server")
+    func sharedServers() throws {
+        func mode(_ found: JSONValue) -> String {
+            values(found, "synchronous_mode", "synchronous_mode_strict", "synchronous_node_count")
+        }
+        #expect(try mode(configuration(replicas: 3)) == "true true 2")
+        #expect(try mode(configuration("nodes: [a, b]")) == "quorum false 2")
+        #expect(try mode(configuration("nodes: [a]")) == "quorum true -")
     }
 
     @Test("Patroni 3 gets a mode that it knows")

@@ -41,8 +41,13 @@ struct ConfigurationStage {
     /// that one start serves both; a decrease cannot: the leader has to have it first.
     var patchesFirst: Bool {
         !isNew && situation.health.leader != nil && !changes.contains(where: \.primaryFirst)
-            && !stopsWrites
+            && !stopsWrites && !awaitsQuorumMode
             || mayBringThemBack
+    }
+
+    /// Quorum mode comes after the last member has a Patroni that knows it.
+    private var awaitsQuorumMode: Bool {
+        situation.observed.lacksQuorumMode && Rules.synchronousStandbys(patchValue) == .max
     }
 
     /// Strict synchronous mode comes after whatever brings a replica back.

@@ -30,7 +30,8 @@ extension Desired {
         }
         var defaults = rollout.recovery?.settings.mapValues { JSONValue.int(Int64($0)) } ?? [:]
         if declared["synchronous_mode"] == nil {
-            defaults.merge(postgres.replication(isSynchronous: isSynchronous)) { $1 }
+            defaults.merge(postgres.replication(isSynchronous: isSynchronous, servers: nodes.count))
+            { $1 }
         }
         var parameters = FailoverDefaults.keepalives
         if rollout.recovery == .fast {
@@ -54,7 +55,7 @@ extension Desired {
 
 extension Postgres {
     /// The safest replication mode in which writes continue while one member is down, as in a rolling update.
-    fileprivate func replication(isSynchronous: Bool?) -> [String: JSONValue] {
+    fileprivate func replication(isSynchronous: Bool?, servers: Int) -> [String: JSONValue] {
         let hasOwnStandbys = StrictMode.setting(in: configuration) == StrictMode.standbyNames
         guard isSynchronous ?? (possibleStandbys > 0 && !hasOwnStandbys) else {
             return ["synchronous_mode": .bool(false), StrictMode.ofPatroni: .bool(false)]
@@ -63,10 +64,29 @@ extension Postgres {
         let lacksQuorum = ([image] + members.compactMap(\.image)).contains {
             $0.isSpilo(before: [4])
         }
+        let together = mostMembersOnOneServer(of: nodes?.count ?? servers)
+        if together > 1, together <= possibleStandbys,
+            configuration["synchronous_node_count"] == nil
+        {
+            // A strict quorum would stop with that server. The mode `on` makes do with the standbys that remain.
+            let isStrict = possibleStandbys > together
+            return [
+                "synchronous_mode": isStrict || lacksQuorum ? .bool(true) : .string("quorum"),
+                StrictMode.ofPatroni: .bool(isStrict),
+                "synchronous_node_count": .int(Int64(together)),
+            ]
+        }
         return [
             "synchronous_mode": lacksQuorum ? .bool(true) : .string("quorum"),
             StrictMode.ofPatroni: .bool(possibleStandbys > Rules.confirmingStandbys(configuration)),
         ]
+    }
+
+    /// Members that are not pinned are spread evenly.
+    private func mostMembersOnOneServer(of servers: Int) -> Int {
+        let pinned = Dictionary(grouping: members, by: \.node).values.map(\.count)
+        let used = max(1, pinned.count, members.count < memberCount ? servers : 0)
+        return max(pinned.max() ?? 0, (memberCount + used - 1) / used)
     }
 
     /// How many replicas can confirm commits, whichever member is the leader.
@@ -77,6 +97,24 @@ extension Postgres {
                 && $0["replicatefrom"]?.string == nil
         }
         return min(eligible, memberCount) - 1
+    }
+}
+
+extension Observed {
+    /// Whether a member runs Patroni 3 or older, which treats the mode `quorum` as off.
+    var lacksQuorumMode: Bool {
+        members.values.contains { $0.value?.patroniVersion?.isVersion(since: [4]) == false }
+    }
+}
+
+extension Postgres {
+    /// The dynamic configuration with a mode that the members understand. An update to Spilo 4 gets the quorum
+    /// after its last member.
+    func configuration(for observed: Observed) -> JSONValue {
+        let isUpdated = image.isPlainSpilo && image.tag?.isVersion(since: [4]) == true
+        guard observed.lacksQuorumMode, !isUpdated, Rules.synchronousStandbys(configuration) == .max
+        else { return configuration }
+        return configuration.merged(with: .object(["synchronous_mode": .bool(true)]))
     }
 }
 

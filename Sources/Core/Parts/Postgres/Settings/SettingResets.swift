@@ -61,7 +61,8 @@ extension Topology {
 
     /// What a plan makes true of Patroni's dynamic configuration: the declared settings, and the resets.
     func wantedConfiguration(_ observed: Observed) -> JSONValue {
-        SettingResets(self, observed).patch.merged(with: desired.postgres.configuration)
+        SettingResets(self, observed).patch.merged(
+            with: desired.postgres.configuration(for: observed))
     }
 }
 
