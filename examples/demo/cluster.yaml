@@ -27,7 +27,8 @@ etcd:
     etcd-3: { node: node-3 }
 
 postgres:
-  image: ghcr.io/zalando/spilo-17:4.0-p2
+  image: ghcr.io/zalando/spilo-17:4.0-p3
+  version: 17
   database: shop
   replicas: 2
   # Each commit waits for a replica, so that a failover loses no confirmed commit.
@@ -49,13 +50,15 @@ postgres:
         maintenance_work_mem: 753MB
         # Keeps more sorts and hashes in memory. Each of them may use this much.
         work_mem: 6MB
+        # Fewer checkpoints under heavy writes, for at most 5% of the disk.
+        max_wal_size: 8GB
         # Random reads are cheap on SSDs. Remove this for spinning disks.
         random_page_cost: 1.1
         # SSDs serve many reads at once. Remove this for spinning disks.
         effective_io_concurrency: 200
 
 haproxy:
-  image: haproxy:3.0@sha256:2d3869a83a6f3983a6168fb4f9d90d9e7b847bfbf11fc7da0bc52787e2b11661
+  image: haproxy:3.2@sha256:2d3869a83a6f3983a6168fb4f9d90d9e7b847bfbf11fc7da0bc52787e2b11661
   nodes: [node-1, node-2, node-3]
 
 pooler:

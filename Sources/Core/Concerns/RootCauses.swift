@@ -84,8 +84,8 @@ struct RootCauses: Stage {
                     || [.memberCannotReachEtcd, .replicaNotStreaming].contains($0.code)
             }
         case .noLeader?, .replicasTooFarBehind?: return needsLeader
-        case .leaderNotReady?: return { needsLeader($0) || isAboutUnseenBackups($0) }
-        case .statisticsUnavailable?: return isAboutUnseenBackups
+        case .leaderNotReady?: return { needsLeader($0) || $0.isAboutUnseenBackups }
+        case .statisticsUnavailable?: return { $0.isAboutUnseenBackups }
         case .connectionsExhausted? where cause.level == .critical:
             return cause.object == situation.health.leader.map { .member($0.service) }
                 ? isClient : nil
@@ -127,15 +127,6 @@ struct RootCauses: Stage {
             // A replica with a remedy of its own, such as a rebuild, would not recover with the leader.
             || effect.code == .replicaNotStreaming && !effect.comesBeforePlan
                 && situation.health.leader != nil
-    }
-
-    /// The state of the backups is read from the leader.
-    private func isAboutUnseenBackups(_ effect: Concern) -> Bool {
-        guard effect.code == .stateUnknown else { return false }
-        if case .container(let address) = effect.object {
-            return address.service == Backups.service
-        }
-        return effect.object == .other(Backups.service.rawValue)
     }
 
     /// Whether a component or service fails that cannot work without the database.

@@ -33,6 +33,7 @@ import Testing
             try causes(world, of: "recreate:postgres-2") == [
                 "logging json-file → json-file, 3 files of 50m",
                 "healthcheck.startInterval (not set) → 1s",
+                "sysctls (none) → net.ipv4.tcp_retries2=5",
             ])
         #expect(
             try causes(world, of: "recreate:haproxy@node-2").first

@@ -178,7 +178,7 @@ struct ProgramTests {
         #expect(plain.status == 0)
         #expect(plain.errors == "")
         #expect(plain.output.hasPrefix("Plan for shop\n"))
-        #expect(plain.output.contains("+ postgres-1    on n-1  bootstrap the cluster"))
+        #expect(plain.output.contains("+ postgres-1     on n-1  bootstrap the cluster"))
         #expect(!plain.output.contains("\u{1b}"))
         for format in ["text", "json", "markdown", "html"] {
             let detailed = try Program.run(

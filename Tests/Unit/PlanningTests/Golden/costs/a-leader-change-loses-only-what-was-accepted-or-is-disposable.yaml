@@ -25,7 +25,15 @@ plan: |
 later:
   postgres-1: { postgres: { unloggedTables: [crm.public.cache, crm.public.cart, crm.public.orders] } }
 only: [switchover]
-details:
+details: |
+  switchover:postgres-2
+    does patroni switchover from=postgres-1 to=postgres-2
+    if switchover_possible from=postgres-1 to=postgres-2
+    if others_streaming member=postgres-1
+    if nothing_under_way node=node-1 service=postgres-1
+    if loses_only known=["crm.public.cart"] member=postgres-1: refused("the plan does not list the loss of crm.public.orders, which only postgres-1 has. Run the command again to see the current plan")
+    until leads member=postgres-2: wait("postgres-1 reports being the leader")
+    dead end: postgres-1 has become the leader instead of postgres-2
 ---
 manifest: { postgres: { disposable: { tables: ["crm.*"] } } }
 plan: |

@@ -31,6 +31,7 @@ details: |
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if keeps_newest_data member=postgres-1: failing("postgres-1 was not started, because a member with older data may become the leader, and these members may have newer commits: postgres-2 (its WAL may extend further; matriarch recover lists and preserves those rows). Repeat the command", patience: 15.0 seconds)
     until member_serves member=postgres-1: wait("postgres-1 has not become the leader yet, and its Patroni is not responding yet", detail: Optional("read the log of postgres-1 on node-1: cd /opt/crm && docker compose logs postgres-1"))
+    dead end: postgres-1 on node-1 has exited
 ---
 # A member that is listed in etcd's /sync key shows that Patroni elects only a member with every confirmed commit.
 applied: { postgres: { configuration: { synchronous_mode: quorum, synchronous_mode_strict: true } } }
@@ -61,3 +62,4 @@ details: |
     if container_is container_id=id-postgres-2 node=node-2 service=postgres-2
     if keeps_newest_data member=postgres-2: failing("postgres-2 was not started, because there is no leader, and another member may have newer data. Repeat the command to compare the members\' data", patience: 50.0 seconds)
     until member_healthy member=postgres-2: wait("postgres-2 is not responding yet", detail: Optional("connection refused"))
+    dead end: postgres-2 on node-2 has exited

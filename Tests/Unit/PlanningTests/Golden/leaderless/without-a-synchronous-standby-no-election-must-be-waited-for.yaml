@@ -17,8 +17,8 @@ concerns: |
   exit 1
   critical cluster crm: writes are failing because no member reports being the leader. Patroni cannot elect one, because no running replica is a synchronous standby. To do: bring back postgres-1 on node-1 or postgres-2 on node-2: matriarch start. If that is impossible, see what a promotion would lose: matriarch recover --dry-run
 plan: |
-  [] -> #1 start:postgres-1, its container has exited
-  [] -> #2 start:postgres-2, its container has exited
+  [] -> #1 start:postgres-1, dataLoss, hazard data-loss, its container has exited; a member with older data may become the leader, and these members may have newer commits: postgres-1 (not read), postgres-2 (not read)
+  [] -> #2 start:postgres-2, dataLoss, hazard data-loss, its container has exited; a member with older data may become the leader, and these members may have newer commits: postgres-1 (not read), postgres-2 (not read)
 ---
 # A member that has just started may be the former leader, which Patroni's API does not show.
 seen: { postgres-3: { container: { startedAt: 9990 } } }

@@ -26,12 +26,13 @@ details: |
     does container start node=node-1 role=postgres service=postgres-1
     if container_is container_id=id-postgres-1 node=node-1 service=postgres-1
     if not_leading member=postgres-1: refused("postgres-1 is the leader")
+    if keeps_newest_data member=postgres-1
     until member_healthy member=postgres-1: underWay("postgres-1 is the leader, but PostgreSQL is starting", attempt: nil)
 ---
 # Patroni starts a crashed leader as a standby while it keeps the lock.
 seen: { postgres-1: { role: replica } }
 command: switchover
 plan: |
-  [] -> #1 kill:postgres-1, outage, hazard outage, it is the leader, but PostgreSQL is starting; Patroni promotes postgres-2 when the leader lock expires, within 30 s
+  [] -> #1 kill:postgres-1, outage, hazard outage, it is the leader, but PostgreSQL is starting; Patroni promotes postgres-2 when the leader lock expires, within 30 s; as in any failover, unlogged rows and undeclared slots are lost
   [1] -> #2 start:postgres-1, it rejoins as a replica
   alarm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting
