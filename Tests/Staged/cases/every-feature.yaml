@@ -22,5 +22,5 @@ world:
   completed: true
   postgres: { sql: [CREATE DATABASE shop], settings: { archive_mode: "on", archive_timeout: 30s } }
 run: sh -c 'matriarch plan cluster.yaml && matriarch status cluster.yaml'
-has: [No changes. shop matches the manifest, shop is healthy, sync standby]
+has: [No changes. shop matches the manifest, shop is healthy, quorum standby]
 exit: 0

@@ -40,5 +40,5 @@ world:
   servers: { a: { silent: true } }
   patroni: { leader: nobody }
 run: matriarch status cluster.yaml
-has: ["^shop is down: writes are failing because a could not be checked, and no other member is the leader", "^next +wait 30 seconds"]
+has: ["^shop is down: writes are failing because a could not be checked, and no other member is the leader", "^next +wait 20 seconds"]
 exit: 1
