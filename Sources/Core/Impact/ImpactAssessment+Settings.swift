@@ -39,7 +39,15 @@ extension ImpactAssessment {
             .reducedProtection,
             "a failover can lose confirmed commits, because synchronous replication ends",
             requires: .singleCopy)
-        return (ignoresMore && usage != [true, false] ? [] : [others])
+        let endsQuorum =
+            Rules.synchronousStandbys(old) == .max
+            && (1..<Int.max).contains(Rules.synchronousStandbys(new))
+        let chosen = Impact(
+            .reducedProtection,
+            "commits wait for particular standbys, so losing one pauses writes until Patroni replaces it"
+        )
+        return (endsQuorum ? [chosen] : [])
+            + (ignoresMore && usage != [true, false] ? [] : [others])
             + (endsSynchronous ? [asynchronous] : [])
             + slots.map {
                 Impact(

@@ -34,11 +34,16 @@ extension DataCopies {
         let amount =
             lag(kept).map { "\(name) lacks at least \($0.rounded) of its WAL" }
             ?? "it is unknown how much of its WAL \(name) lacks"
+        let standbys = Rules.synchronousStandbys(look.topology.desired.postgres.configuration)
+        let commits =
+            switch standbys {
+            case 0: ""
+            case .max: " They include any commits that only another replica has confirmed."
+            default: " They include confirmed commits unless \(name) was the synchronous standby."
+            }
         return
             "\(subject) \(amount).\nThe transactions in that WAL are lost when \(name) is promoted."
-            + (Rules.synchronousStandbys(look.topology.desired.postgres.configuration) > 0
-                ? " They include confirmed commits unless \(name) was the synchronous standby."
-                : "")
+            + commits
             + " If the last leader's data still exists, bring it back instead."
     }
 

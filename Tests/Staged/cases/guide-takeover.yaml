@@ -32,12 +32,16 @@ cluster.yaml:
     resources: { memory: 8GiB }
     tags:
       clonefrom: true
+    synchronous: false
     configuration:
       loop_wait: 10
       maximum_lag_on_failover: 33554432
       postgresql:
         parameters:
           max_connections: 100
+          tcp_keepalives_count: null
+          tcp_keepalives_idle: 900
+          tcp_keepalives_interval: 100
         use_pg_rewind: true
         use_slots: true
       retry_timeout: 10
