@@ -158,7 +158,7 @@ simulate: deps ## Play simulated clusters: SEEDS=10000 FIRST=1, or one with its 
 
 # Each commit meets seeds that nobody has tuned it to, and a failure can still be repeated.
 .PHONY: simulate-commit
-simulate-commit: ## Play 2,000 seeds, from a first seed that the commit determines
+simulate-commit: deps ## Play 2,000 seeds, from a first seed that the commit determines
 	@commit=$$(git rev-parse HEAD); first=$$((16#$${commit:0:8})); \
 	    echo "Playing 2000 seeds from $$first, for the commit $${commit:0:8}"; \
 	    $(MAKE) --no-print-directory simulate SEED= SEEDS=2000 FIRST=$$first

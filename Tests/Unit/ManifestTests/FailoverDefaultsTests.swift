@@ -35,8 +35,7 @@ import Testing
             (2, "synchronous: { mode: on }", "true false"),
             (2, "synchronous: { mode: quorum }", "quorum false"),
             (1, "synchronous: { mode: strict }", "true true"),
-            (2, "synchronous: { nodeCount: 2 }", "quorum false"),
-            (3, "synchronous: { nodeCount: 2 }", "quorum true"),
+            (2, "synchronous: { nodeCount: 2 }", "quorum true"),
             (2, "members: { postgres-3: { node: b, tags: { nosync: true } } }", "quorum false"),
             (1, "members: { postgres-2: { node: b, tags: { nosync: true } } }", "false false"),
             (2, "configuration: { synchronous_mode: true }", "true -"),
@@ -57,7 +56,7 @@ import Testing
         func mode(_ found: JSONValue) -> String {
             values(found, "synchronous_mode", "synchronous_mode_strict", "synchronous_node_count")
         }
-        #expect(try mode(configuration(replicas: 3)) == "true true 2")
+        #expect(try mode(configuration(replicas: 3)) == "quorum true 2")
         #expect(try mode(configuration("nodes: [a, b]")) == "quorum false 2")
         #expect(try mode(configuration("nodes: [a]")) == "quorum true -")
     }

@@ -125,7 +125,7 @@ struct RolloutStage: Stage {
             || synchronousStandbys == 0
             // Patroni promotes the named member although another one of the quorum may have more.
             || synchronousStandbys == .max
-                && situation.topology.members.count - 1
+                && situation.topology.members.count + situation.leaving.count - 1
                     > Rules.confirmingStandbys(draft.costs.strictMode.configuration)
         let loss: Cause? =
             crashLosesCommits && situation.hasFullDisk(old)

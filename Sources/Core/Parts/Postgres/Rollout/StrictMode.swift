@@ -22,11 +22,7 @@ struct StrictMode {
 
     /// - Parameter member: taken down.
     func stopsWrites(to leader: MemberName, without member: MemberName? = nil) -> Bool {
-        // Outside quorum mode, Patroni makes do with fewer standbys than the count.
-        let isQuorum = Rules.synchronousStandbys(configuration) == .max
-        return Self.isOn(configuration)
-            && copies.count { $0 != leader && $0 != member }
-                < (isQuorum ? Rules.confirmingStandbys(configuration) : 1)
+        Self.isOn(configuration) && !copies.contains { $0 != leader && $0 != member }
     }
 
     static func isOn(_ configuration: JSONValue?) -> Bool { setting(in: configuration) != nil }

@@ -64,22 +64,16 @@ extension Postgres {
         let lacksQuorum = ([image] + members.compactMap(\.image)).contains {
             $0.isSpilo(before: [4])
         }
-        let together = mostMembersOnOneServer(of: nodes?.count ?? servers)
-        if together > 1, together <= possibleStandbys,
-            configuration["synchronous_node_count"] == nil
-        {
-            // A strict quorum would stop with that server. The mode `on` makes do with the standbys that remain.
-            let isStrict = possibleStandbys > together
-            return [
-                "synchronous_mode": isStrict || lacksQuorum ? .bool(true) : .string("quorum"),
-                StrictMode.ofPatroni: .bool(isStrict),
-                "synchronous_node_count": .int(Int64(together)),
-            ]
-        }
-        return [
+        // The loss of the only server cannot be planned for.
+        let most = mostMembersOnOneServer(of: nodes?.count ?? servers)
+        let together = most <= possibleStandbys ? most : 1
+        // Patroni makes do with fewer standbys than the count, and strict mode waits for one.
+        var settings: [String: JSONValue] = [
             "synchronous_mode": lacksQuorum ? .bool(true) : .string("quorum"),
-            StrictMode.ofPatroni: .bool(possibleStandbys > Rules.confirmingStandbys(configuration)),
+            StrictMode.ofPatroni: .bool(possibleStandbys > together),
         ]
+        if together > 1 { settings["synchronous_node_count"] = .int(Int64(together)) }
+        return settings
     }
 
     /// Members that are not pinned are spread evenly.
@@ -111,7 +105,9 @@ extension Postgres {
     /// The dynamic configuration with a mode that the members understand. An update to Spilo 4 gets the quorum
     /// after its last member.
     func configuration(for observed: Observed) -> JSONValue {
-        let isUpdated = image.isPlainSpilo && image.tag?.isVersion(since: [4]) == true
+        let isUpdated = ([image] + members.compactMap(\.image)).allSatisfy {
+            $0.isPlainSpilo && $0.tag?.isVersion(since: [4]) == true
+        }
         guard observed.lacksQuorumMode, !isUpdated, Rules.synchronousStandbys(configuration) == .max
         else { return configuration }
         return configuration.merged(with: .object(["synchronous_mode": .bool(true)]))
