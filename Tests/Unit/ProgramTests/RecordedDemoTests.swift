@@ -97,7 +97,7 @@ struct RecordedDemoTests {
         #expect(
             outcome.output.matches(of: /(?m)^Plan(?::| blocked).*/).map(\.0) == [
                 "Plan: 0 to add, 3 to change, 0 to remove · 1 switchover · write pause expected",
-                "Plan: 1 to add, 4 to change, 0 to remove · 1 switchover · write pause expected · reduced protection",
+                "Plan: 1 to add, 5 to change, 0 to remove · 1 switchover · write pause expected",
                 "Plan blocked",
             ], "\(remedy)")
         #expect(outcome.output.contains("PostgreSQL cannot be downgraded"))
