@@ -55,6 +55,34 @@ if value is None:
 loop.process_sync_replication()
 print(parameters[name])
 """
+# Runs a leader's cycles, each with the replicas that stream and their positions, and prints the voters after each.
+DEPARTURE = """
+import json, sys
+from unittest.mock import MagicMock
+from patroni import global_config
+from patroni.dcs import Cluster, ClusterConfig, Member, Status, SyncState
+from patroni.ha import Ha
+from patroni.postgresql.sync import SyncHandler
+
+count, cycles = json.loads(sys.argv[1])
+voters, name = ",".join(cycles[0]), "synchronous_standby_names"
+parameters, keys = {name: f"ANY {count} ({voters})"}, [SyncState(1, "a", voters, len(cycles[0]) - count)]
+server = MagicMock(state="running", get_primary_timeline=lambda: 1, synchronous_standby_names=lambda: parameters[name])
+server.name, server.sync_handler, server.config._server_parameters = "a", SyncHandler(server), parameters
+server.config.set_synchronous_standby_names = lambda value: parameters.update({name: value}) or True
+loop = Ha.__new__(Ha)
+loop.state_handler, loop.dcs, loop._promote_timestamp = server, MagicMock(loop_wait=20), 1
+loop.dcs.write_sync_state = lambda leader, names, quorum, version: keys.append(SyncState(1, leader, ",".join(sorted(names)), quorum)) or keys[-1]
+settings = ClusterConfig(1, {"synchronous_mode": "quorum", "synchronous_mode_strict": True, "synchronous_node_count": count}, 1)
+for number, replicas in enumerate(cycles, 1):
+    server.last_operation = lambda: 100 * number
+    server.pg_stat_replication = lambda: [dict(pid=1, application_name=replica, sync_state="quorum", flush_lsn=end) for replica, end in replicas.items()]
+    members = [Member(1, replica, 1, {"state": "running"}) for replica in replicas]
+    loop.cluster = Cluster("1", settings, None, Status.empty(), members, None, keys[-1], None, None)
+    global_config.update(loop.cluster)
+    loop.process_sync_replication()
+    print("".join(keys[-1].voters) or "-")
+"""
 MEMBERS = '__any_member__,"postgres-2","postgres-3"'
 
 
@@ -85,6 +113,23 @@ class MembersOnly(Member):
         ]:
             with self.subTest(mode=mode, is_strict=is_strict, before=before):
                 self.assertEqual(run("python3", self.folder / "patroni", json.dumps([mode, is_strict, before])), after)
+
+    def test_elections_need_a_departed_replica_until_the_others_have_its_commits(self):
+        (self.folder / "patroni").write_text(DEPARTURE)
+        two, three = {"b": 100, "c": 100}, {"b": 100, "c": 100, "d": 100}
+        # The leader is at 200 when it notices the departure, and writes on.
+        for count, cycles, voters in [
+            (1, [two, {"c": 200}], "bc c"),
+            (1, [two, {"c": 150}, {"c": 199}, {"c": 200}], "bc bc bc c"),
+            (1, [two, {"c": 150}, {"b": 300, "c": 150}, {"b": 400, "c": 150}], "bc bc bc bc"),
+            (1, [two, {"c": 150}, {}], "bc bc -"),
+            (1, [two, {"c": 150}, {"b": 300, "c": 200}, {"c": 200}], "bc bc bc bc"),
+            (1, [three, {"c": 150, "d": 150}, {"c": 150, "d": 300}], "bcd bcd cd"),
+            (2, [three, {"c": 150, "d": 200}, {"c": 200, "d": 300}], "bcd bcd cd"),
+            (2, [two, {"c": 150}], "bc c"),
+        ]:
+            with self.subTest(count=count, cycles=cycles):
+                self.assertEqual(run("python3", self.folder / "patroni", json.dumps([count, cycles])).split(), voters.split())
 
     def test_postgres_lets_a_member_confirm_commits_and_no_other_client(self):
         sql(f"alter system set synchronous_standby_names = '{self.written_and_read('quorum', 'ANY 1 (*)')[0]}'")

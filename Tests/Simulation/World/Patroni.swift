@@ -42,6 +42,8 @@ extension World {
         case .leading, .promoting, .restarting(_, leads: true), .recovering(_, leads: true):
             if now - instance.dcsSeen > dcs.demotionTime {
                 instance.activity = .detached
+                // The demotion restarts PostgreSQL, which ends its streams.
+                if dcs.leader == member { ghosts = Roster() }
             } else if case .promoting(let until) = instance.activity, now >= until {
                 instance.activity = .leading
             }

@@ -26,6 +26,8 @@ extension World {
             // The replicas get one cycle to connect to a new leader.
             if dcs.sync != nil, now - dcs.leaderSince < dcs.loopWait + .seconds(1) { return }
             key.standbys = Set(following + dcs.standbys.filter(seemsToStream)).sorted()
+            // A departed replica stays until one that remains has caught up (members_only.py).
+            if following.isEmpty, !key.standbys.isEmpty { return }
         } else if dcs.standbys.count == 1, following.contains(dcs.standbys[0]) {
             key.standbys = dcs.standbys
         } else {

@@ -224,6 +224,17 @@ struct FoundSeeds {
         #expect(maintained.count == 3)
     }
 
+    /// Seed 7300285. The quorum's only voter was a replica that had stopped receiving WAL.
+    @Test("a departed voter counts until another one has its commits")
+    func departedVoter() async throws {
+        let end = try await apart {
+            let simulation = ClusterSimulation(number: 7_300_285, story: Story(seed: 7_300_285))
+            return simulation.play(
+                from: try ClusterSimulation.settled(simulation.story.shape), isTold: true)
+        }
+        #expect(end.problems == [])
+    }
+
     /// In 485 (`restore --undo`), 1462 and 1630 (`start`), the comparison of the data was skipped. In 595 and 835, the
     /// story did not wait for a long rewind after a killed `verify --failover`.
     @Test(

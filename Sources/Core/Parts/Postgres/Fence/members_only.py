@@ -4,8 +4,9 @@ While no replica streams, Patroni up to 4.1.4 writes `*` into synchronous_standb
 confirms commits, also one that keeps no copy. This code writes the members' names instead, and shows Patroni its `*`
 again when it reads the parameter.
 
-It also corrects two transitions of those versions: in quorum mode, a leader that is promoted without any replica
-ignores strict mode, and the `*` outlasts the end of strict mode.
+It also corrects three transitions of those versions. In quorum mode, a leader that is promoted without any replica
+ignores strict mode, and a departed replica leaves the election before the others have its commits. In both modes, the
+`*` outlasts the end of strict mode.
 
 It is the first part of the fence's program, which Python also imports as `usercustomize` at each start.
 """
@@ -62,6 +63,38 @@ def follow_strict_mode(handler: Any) -> None:
     handler.set_synchronous_standby_names, loop.process_sync_replication = require_standbys, end_wildcard
 
 
+def keep_departed_voters() -> None:
+    """A replica may be the only one that has a commit, so elections must need it until the others have caught up."""
+    loop = importlib.import_module("patroni.ha")
+    if not hasattr(loop, "QuorumStateResolver"):
+        return
+    resolve, process = loop.QuorumStateResolver, loop.Ha._process_quorum_replication
+    # The leader's WAL position when it first missed each voter.
+    departures: "dict[str, int]" = {}
+
+    def awaited(server: Any, state: Any) -> "set[str]":
+        voters = {name for name in state["sync"] if name in state["voters"] or name == state["leader"]}
+        remaining = {name for name in voters if name in state["active"]}
+        positions = {name: departures.get(name) or server.last_operation() for name in voters - remaining}
+        departures.clear()
+        departures.update(positions)
+        # With a quorum of 0, each voter has every commit.
+        if not positions or not state["quorum"]:
+            return set()
+        end = max(positions.values())
+        reached = sum(row["application_name"] in remaining and (row["flush_lsn"] or 0) >= end for row in server.pg_stat_replication())
+        return set(positions) if reached < min(len(remaining), state["numsync"]) else set()
+
+    def process_with_awaited(self: Any) -> None:
+        def resolve_with_awaited(**state: Any) -> Any:
+            return resolve(**{**state, "active": {*state["active"], *awaited(self.state_handler, state)}})
+
+        vars(loop)["QuorumStateResolver"] = resolve_with_awaited
+        process(self)
+
+    loop.Ha._process_quorum_replication = process_with_awaited
+
+
 if __name__ == "usercustomize":
     with open("/proc/self/cmdline", "rb") as command:
         is_patroni = any(word.endswith(b"/patroni") for word in command.read().split(b"\0")[:2])
@@ -70,5 +103,6 @@ if __name__ == "usercustomize":
         if not hasattr(sync, "SYNC_STRICT_PLACEHOLDER"):
             restrict_wildcard()
             follow_strict_mode(sync.SyncHandler)
+            keep_departed_voters()
     # Python ignores this error. It keeps the fence's own imports out of every other program.
     raise ImportError(name=__name__)
