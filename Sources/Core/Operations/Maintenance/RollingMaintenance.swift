@@ -59,10 +59,7 @@ package struct RollingMaintenance: Sendable {
     }
 
     private static func losses(in plan: Plan) -> [String] {
-        plan.steps.filter { $0.hazards.contains(.dataLoss) }.flatMap { step in
-            let named = step.impacts.filter { $0.hazard == .dataLoss }.map(\.text)
-            return named.isEmpty ? step.causes.map(\.description) : named
-        }.withoutDuplicates
+        plan.steps.flatMap(\.losses).withoutDuplicates
     }
 
     /// The user confirms only once, so `--accept data-loss` covers only the losses that were shown then.
@@ -151,5 +148,15 @@ package struct RollingMaintenance: Sendable {
         )
         refusal.isPartway = true
         return refusal
+    }
+}
+
+extension Step {
+    /// What `--accept data-loss` allows this step to lose.
+    var losses: [String] {
+        // The hazard's own impact does not say what is lost, but the step's causes do.
+        impacts.filter { $0.hazard == .dataLoss }.flatMap {
+            $0 == Hazard.dataLoss.impact ? causes.map(\.description) : [$0.text]
+        }
     }
 }
