@@ -12,7 +12,8 @@ struct SwitchoverCommand: AsyncParsableCommand {
 
             A leader that serves nobody, because it hangs or its crash recovery does not end, \
             cannot hand over. With --accept outage its container is killed instead, and Patroni \
-            promotes a replica. Without synchronous replication, that also needs --accept data-loss.
+            promotes a replica. Unlogged rows and slots are then lost, and without synchronous \
+            replication also commits, which needs --accept data-loss.
 
             \(Help.hazards([.outage, .dataLoss, .archiveGap, .endSessions, .unfinished]))
 

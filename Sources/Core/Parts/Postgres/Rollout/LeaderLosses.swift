@@ -16,8 +16,7 @@ struct LeaderLosses {
         var leader = draft.situation.health.leader
         data = LeaderOnlyData(of: leader, draft.topology, draft.situation.health)
         var slots = data.slots.filter { !Self.isIgnored($0, in: draft.situation) }
-        // A leader that serves nobody cannot list its data, and its replacement is a failover, not a planned move.
-        for (index, step) in draft.steps.enumerated() where !(step.action.task is KillLeader) {
+        for (index, step) in draft.steps.enumerated() {
             if case .patroni(.configure(let patch)) = step.action {
                 slots.subtract(PermanentSlots.names(in: patch))
             }

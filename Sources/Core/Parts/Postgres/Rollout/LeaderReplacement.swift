@@ -39,7 +39,6 @@ struct LeaderReplacement: Stage {
                 .topology(
                     "Patroni promotes \(choice) when the leader lock expires, within \(situation.observed.ttl) s"
                 ),
-                .topology("as in any failover, unlogged rows and undeclared slots are lost"),
             ] + (losesCommits ? [.topology("commits that no replica has received are lost")] : []),
             after: [], while: .servesNobody(acceptsLoss: losesCommits),
             guards: [.containerIs(member.address, id: container.id)], done: .leaderReplaced(leader),

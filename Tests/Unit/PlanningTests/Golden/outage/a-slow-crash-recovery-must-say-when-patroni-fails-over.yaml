@@ -6,7 +6,7 @@ seen:
 only: [cluster]
 concerns: |
   exit 1
-  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting. To do: check the log: matriarch logs postgres-1 --errors. Patroni fails over once the start has taken 300 s (primary_start_timeout), in about 100 s. To replace the leader now: matriarch switchover --accept archive-gap,outage
+  critical cluster crm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting. To do: check the log: matriarch logs postgres-1 --errors. Patroni fails over once the start has taken 300 s (primary_start_timeout), in about 100 s. To replace the leader now: matriarch switchover --accept archive-gap,data-loss,outage
 ---
 # A leader that restarts gets its time, unless the operator has accepted the outage.
 command: switchover
@@ -33,6 +33,6 @@ details: |
 seen: { postgres-1: { role: replica } }
 command: switchover
 plan: |
-  [] -> #1 kill:postgres-1, outage, hazard outage, it is the leader, but PostgreSQL is starting; Patroni promotes postgres-2 when the leader lock expires, within 30 s; as in any failover, unlogged rows and undeclared slots are lost
+  [] -> #1 kill:postgres-1, outage, hazard outage, it is the leader, but PostgreSQL is starting; Patroni promotes postgres-2 when the leader lock expires, within 30 s
   [1] -> #2 start:postgres-1, it rejoins as a replica
   alarm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting
