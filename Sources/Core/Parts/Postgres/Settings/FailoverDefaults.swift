@@ -37,11 +37,8 @@ extension Desired {
         if rollout.recovery == .fast {
             parameters = FailoverDefaults.fastParameters
             // A failover from a leader that could still recover must not lose commits.
-            let commit = SettingOverride(
-                name: "synchronous_commit",
-                value: postgres.parameter("synchronous_commit")?.plainText)
             if Rules.synchronousStandbys(declared.filled(from: .object(defaults))) > 0,
-                !commit.defeatsSynchronousCommit, declared["master_start_timeout"] == nil
+                !postgres.declaresUnconfirmedCommits, declared["master_start_timeout"] == nil
             {
                 defaults["primary_start_timeout"] = .int(10)
             }
