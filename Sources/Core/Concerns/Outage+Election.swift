@@ -2,33 +2,34 @@
 extension Concerns {
     /// Reports that there is no leader, with what prevents an election.
     /// - Parameter hasPlan: a step of the plan starts what is not running.
-    func tellNoLeader(_ reason: String, hasPlan: Bool = false) {
+    func reportNoLeader(_ reason: String, hasPlan: Bool = false) {
         let election = situation.election
         let recover = "matriarch recover --dry-run"
-        func tell(_ reason: String, _ remedy: String) {
+        func report(_ reason: String, _ remedy: String) {
             tellOutage(code: .noLeader, reason, remedy: hasPlan ? nil : remedy)
         }
         switch election.obstacle {
         case nil:
-            tell(
+            report(
                 reason,
                 "wait \(observed.ttl) seconds for Patroni to elect a leader. If there is still no"
                     + " leader, run: \(recover)")
         // These have concerns of their own.
-        case .paused?: tell(reason, "resume Patroni: matriarch resume")
-        case .noEtcd?: tell(reason, "find out why etcd has no quorum: matriarch logs etcd --errors")
+        case .paused?: report(reason, "resume Patroni: matriarch resume")
+        case .noEtcd?:
+            report(reason, "find out why etcd has no quorum: matriarch logs etcd --errors")
         case .noMember?:
-            tell(reason, "check the members' logs: matriarch logs postgres --errors")
+            report(reason, "check the members' logs: matriarch logs postgres --errors")
         case let obstacle?:
             let loss = "see what a promotion would lose: \(recover)"
             tellOutage(
                 code: .noLeader, "\(reason). Patroni cannot elect one, because \(obstacle.text)",
-                remedy: wayBack(election).map { "\($0). If that is impossible, \(loss)" } ?? loss)
+                remedy: recovery(election).map { "\($0). If that is impossible, \(loss)" } ?? loss)
         }
     }
 
     /// How to bring back a member that makes an election possible; `nil` if none is missing.
-    private func wayBack(_ election: LeaderElection) -> String? {
+    private func recovery(_ election: LeaderElection) -> String? {
         if let name = election.returning.first { return "wait for \(name), which is starting" }
         let members = election.missing.compactMap(situation.topology.member)
         guard !members.isEmpty else { return nil }
@@ -38,7 +39,7 @@ extension Concerns {
     }
 
     /// Reports a leader that keeps the leader lock although it serves nobody.
-    func tellStuck(_ leader: MemberName) {
+    func reportStuck(_ leader: MemberName) {
         let member = health[leader]
         var reason = member.whyItServesNobody
         if health.leader == leader, case .notStreaming(let text, _) = member.state { reason = text }

@@ -27,7 +27,7 @@ extension Concerns {
         }
         guard let leader = health.leader ?? health.stuckLeader else { return nobodyLeads() }
         guard !lacksRoom(leader) else { return }
-        if health.stuckLeader == leader { return tellStuck(leader) }
+        if health.stuckLeader == leader { return reportStuck(leader) }
         _ = refuses(leader) || lacksReplicas(leader) || lacksWayIn()
     }
 
@@ -90,10 +90,10 @@ extension Concerns {
             let isUp = situation.topology.members.allSatisfy {
                 situation.container(of: $0.name)?.state == .running
             }
-            return tellNoLeader(health.unsettled ?? "there is no leader", hasPlan: !isUp)
+            return reportNoLeader(health.unsettled ?? "there is no leader", hasPlan: !isUp)
         }
         guard isFree || !reached.isEmpty && mayLead.isEmpty else { return }
-        tellNoLeader("\(situation.unseen), and no other member is the leader")
+        reportNoLeader("\(situation.unseen), and no other member is the leader")
     }
 
     /// Whether etcd still has the cluster, but every member's data directory is empty. Patroni then waits for ever.
