@@ -13,7 +13,7 @@ struct LeaderLosses {
 
     init(_ draft: Draft) {
         self.draft = draft
-        var leader = draft.situation.health.leader
+        var leader = draft.situation.health.leader ?? draft.situation.health.stuckLeader
         data = LeaderOnlyData(of: leader, draft.topology, draft.situation.health)
         var slots = data.slots.filter { !Self.isIgnored($0, in: draft.situation) }
         for (index, step) in draft.steps.enumerated() {
