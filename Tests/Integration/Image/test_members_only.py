@@ -56,6 +56,7 @@ loop.process_sync_replication()
 print(parameters[name])
 """
 # Runs a leader's cycles, each with the replicas that stream and their positions, and prints the voters after each.
+# The member key of the replica x expires after the first cycle.
 DEPARTURE = """
 import json, sys
 from unittest.mock import MagicMock
@@ -77,7 +78,7 @@ settings = ClusterConfig(1, {"synchronous_mode": "quorum", "synchronous_mode_str
 for number, replicas in enumerate(cycles, 1):
     server.last_operation = lambda: 100 * number
     server.pg_stat_replication = lambda: [dict(pid=1, application_name=replica, sync_state="quorum", flush_lsn=end) for replica, end in replicas.items()]
-    members = [Member(1, replica, 1, {"state": "running"}) for replica in replicas]
+    members = [Member(1, replica, 1, {"state": "running"}) for replica in replicas if replica != "x" or number == 1]
     loop.cluster = Cluster("1", settings, None, Status.empty(), members, None, keys[-1], None, None)
     global_config.update(loop.cluster)
     loop.process_sync_replication()
@@ -124,6 +125,7 @@ class MembersOnly(Member):
             (1, [two, {"c": 150}, {"b": 300, "c": 150}, {"b": 400, "c": 150}], "bc bc bc bc"),
             (1, [two, {"c": 150}, {}], "bc bc -"),
             (1, [two, {"c": 150}, {"b": 300, "c": 200}, {"c": 200}], "bc bc bc bc"),
+            (1, [{"c": 100, "x": 100}, {"c": 150, "x": 200}, {"c": 250, "x": 300}, {"c": 400, "x": 400}], "cx cx cx c"),
             (1, [three, {"c": 150, "d": 150}, {"c": 150, "d": 300}], "bcd bcd cd"),
             (2, [three, {"c": 150, "d": 200}, {"c": 200, "d": 300}], "bcd bcd cd"),
             (2, [two, {"c": 150}], "bc c"),

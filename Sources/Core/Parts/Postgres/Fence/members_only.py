@@ -75,14 +75,16 @@ def keep_departed_voters() -> None:
     def awaited(server: Any, state: Any) -> "set[str]":
         voters = {name for name in state["sync"] if name in state["voters"] or name == state["leader"]}
         remaining = {name for name in voters if name in state["active"]}
-        positions = {name: departures.get(name) or server.last_operation() for name in voters - remaining}
+        flushed = {row["application_name"]: row["flush_lsn"] or 0 for row in server.pg_stat_replication()}
+        earlier = departures if state["leader"] == state["leader_wanted"] else {}
+        # A replica that only its tags or its expired member key exclude still confirms commits.
+        positions = {name: max(earlier.get(name) or server.last_operation(), flushed.get(name, 0)) for name in voters - remaining}
         departures.clear()
         departures.update(positions)
         # With a quorum of 0, each voter has every commit.
         if not positions or not state["quorum"]:
             return set()
-        end = max(positions.values())
-        reached = sum(row["application_name"] in remaining and (row["flush_lsn"] or 0) >= end for row in server.pg_stat_replication())
+        reached = sum(flushed.get(name, 0) >= max(positions.values()) for name in remaining)
         return set(positions) if reached < min(len(remaining), state["numsync"]) else set()
 
     def process_with_awaited(self: Any) -> None:

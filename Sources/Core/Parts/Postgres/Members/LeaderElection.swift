@@ -2,8 +2,9 @@
 /// `is_healthiest_node` in Patroni's ha.py.
 ///
 /// Patroni's API shows only a part of the `/sync` key: the standbys whose member keys have not expired, but neither
-/// the former leader nor the quorum. The rest is inferred, so the answer can be wrong for one loop of Patroni. It
-/// therefore decides what is waited for and reported, and never who is promoted.
+/// the former leader nor the quorum. The rest is inferred, so the answer can be wrong for one loop of Patroni, and
+/// while the key keeps a departed replica whose commits the others lack. It therefore decides what is waited for and
+/// reported, and never who is promoted.
 struct LeaderElection {
     enum Obstacle: Equatable {
         case paused
