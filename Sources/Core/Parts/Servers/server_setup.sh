@@ -73,8 +73,9 @@ make_docker() {
         if ! offers docker-compose-plugin 2.8; then
             mkdir -p /etc/apt/keyrings
             curl -fsS -m 60 -o /etc/apt/keyrings/docker.asc "$source/gpg"
-            put /etc/apt/sources.list.d/docker.list \
-                "deb [signed-by=/etc/apt/keyrings/docker.asc] $source $VERSION_CODENAME stable"
+            # apt accepts only the key with this fingerprint from that file.
+            key=/etc/apt/keyrings/docker.asc,9DC858229FC7DD38854AE2D88D81803C0EBFCD88
+            put /etc/apt/sources.list.d/docker.list "deb [signed-by=$key] $source $VERSION_CODENAME stable"
         fi
         set -- docker-compose-plugin
         command -v dockerd > /dev/null || set -- "$@" docker-ce docker-ce-cli containerd.io
