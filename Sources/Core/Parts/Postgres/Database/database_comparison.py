@@ -17,6 +17,7 @@ from dump_roles import RoleMap, pieces
 # Runs a query with its parameters, and returns the rows.
 Query = Callable[[str, Any], list[Any]]
 HEADER = re.compile(r"-- Name: (.*); Type: ([A-Z ]+); Schema: (.*); Owner: .*\n")
+CAST = r'::(?:"[^"]*"|\w+)(?: varying| precision)?(?:\([\d,]+\))?(?: with(?:out)? time zone)?(?:\[\])*'
 
 
 @dataclass
@@ -41,10 +42,12 @@ def unquoted(name: str) -> str:
 def outline(definition: str) -> str:
     """Ignores how PostgreSQL prints an expression: which names it qualifies, and where it puts casts and parentheses.
 
-    This also hides the order of the words in a line, so it is only for cases in which no exact comparison is possible.
+    This also hides a change of precedence, so it is only for cases in which no exact comparison is possible.
     """
     text = re.sub(r'("[^"]*"|\b[a-z_]\w*)\.| AS "\?column\?"', "", definition)
-    return "\n".join(" ".join(sorted(set(re.findall(r"'[^']*'|\w+|[-+*/<>=~!|&]+", line)))) for line in text.split("\n"))
+    lines = [re.findall(rf"'[^']*'|{CAST}|\w+|[-+*/<>=~!|&]+", line) for line in text.split("\n")]
+    return "\n".join(" ".join([word for word in words if not word.startswith("::")]
+                              + sorted({word.rstrip("[]") for word in words if word.startswith("::")})) for words in lines)
 
 
 def entries(dump: str) -> list[Entry]:
