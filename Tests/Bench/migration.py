@@ -38,7 +38,7 @@ secrets:
         text = file.read().replace("\nsecrets:\n", secrets).replace("\npostgres:\n", roles)
     path = os.path.join(lab.WORK, "lab-migration.yaml")
     with open(path, "w") as file:
-        file.write(text + "\nmigration: { source: { secret: source }, sourceAdmin: { secret: admin } }\n")
+        file.write(text + "\nmigration: { source: { secret: source }, sourceAdmin: { secret: admin }, acceptDifferences: [COLLATION OF THE DATABASE] }\n")
     return path
 
 

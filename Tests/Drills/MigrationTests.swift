@@ -29,6 +29,7 @@ extension LabTests {
                 migration:
                   source: { secret: source }
                   sourceAdmin: { secret: source-admin }
+                  acceptDifferences: [COLLATION OF THE DATABASE]
 
                 secrets:
                   source: { file: \(state)/source.url }

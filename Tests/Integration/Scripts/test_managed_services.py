@@ -73,7 +73,7 @@ class ManagedServiceTests(Migrating):
         facts = {**survey["source"], **survey["start"], **survey["cluster"]}
         self.assertEqual([key for key in ("canReplicate", "canCreate", "canSubscribe") if not facts[key]], [])
         obstacles = ("notOwned rowSecurity missingExtensions movedExtensions unknownRoles unknownExclusions missingRoles tables"
-                     " roleDifferences pathDependent extensionDependents superuserFunctions").split()
+                     " roleDifferences pathDependent dependents superuserFunctions unreadableExtensionTables").split()
         self.assertEqual({key: facts[key] for key in obstacles if facts[key]}, {})
         return survey["start"]
 

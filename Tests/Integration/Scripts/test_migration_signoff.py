@@ -58,7 +58,7 @@ class PrivilegeTests(Migrating):
         self.old("create extension fuzzystrmatch", "grant execute on all functions in schema public to web", user="postgres")
         self.old("create index sound on film (soundex(title))")
         self.request["excludeExtensions"] = ["fuzzystrmatch"]
-        self.assertEqual(self.act("survey")["start"]["extensionDependents"], ["index public.sound (fuzzystrmatch)"])
+        self.assertEqual(self.act("survey")["start"]["dependents"], ["index public.sound (fuzzystrmatch)"])
         self.old("drop index sound")
         self.start()
         self.assertEqual(self.prove(), [])

@@ -76,6 +76,33 @@ struct MigrationPlanTests {
             ])
     }
 
+    /// A different collation was only a note, and `check` refused to run before the database existed.
+    @Test("another collation blocks the start, also before the database exists")
+    mutating func collation() throws {
+        (survey.state, survey.replication) = (nil, nil)
+        survey.source?.hasMigration = false
+        survey.cluster.locale = "UTF8, en_US.UTF-8"
+        survey.source?.locale = "LATIN1, en_US.utf8"
+        #expect(try plan(.following).blockers == [])
+        survey.source?.locale = "UTF8, C"
+        let accept =
+            " To accept the difference, list COLLATION OF THE DATABASE in migration.acceptDifferences."
+        let database = world.desired.postgres.database
+        #expect(
+            try plan(.following).blockers.map(\.remedy) == [
+                "Declare a new database with the locale C, and name it in migration.database."
+                    + accept
+            ])
+        survey.cluster.lacksDatabase = true
+        let apply = "Run matriarch apply first."
+        #expect(
+            try plan(.following).blockers.map(\.remedy) == [
+                apply, "Set postgres.databases.\(database).locale to C." + accept,
+            ])
+        world.desired.postgres.catalog.databases[database] = Catalog.Database(locale: "C")
+        #expect(try plan(.following).blockers.map(\.remedy) == [apply])
+    }
+
     @Test("a role that the source gains after the start stops the proof and the cutover")
     mutating func lateRole() throws {
         survey.source?.unknownRoles = ["checkout"]

@@ -11,6 +11,7 @@ struct MigrationPreflight {
         checkSourceServer()
         checkSourceData()
         checkCluster()
+        MigrationLocale(draft: draft, survey: survey).check()
         reportOmissions()
         reportRollback()
     }
@@ -62,9 +63,15 @@ struct MigrationPreflight {
         }
     }
 
+    /// Before the first apply, the declared roles do not exist yet.
+    private func undeclared(_ roles: [String]) -> [String] {
+        roles.filter { !survey.cluster.lacksDatabase || desired.postgres.catalog.roles[$0] == nil }
+    }
+
     func checkRoles() {
         block(
-            .migrationSchema, source.unknownRoles, "the cluster has no equivalent for the roles",
+            .migrationSchema, undeclared(source.unknownRoles),
+            "the cluster has no equivalent for the roles",
             expected:
                 "a role in the cluster for each owner and grantee, and their members that can log in",
             remedy:
@@ -85,6 +92,13 @@ struct MigrationPreflight {
             .migrationPrivileges, source.rowSecurity, "row security hides rows of",
             expected: "a role that sees every row, because hidden rows would not be copied",
             remedy: "Run ALTER ROLE … BYPASSRLS.")
+        block(
+            .migrationPrivileges, source.unreadableExtensionTables,
+            "the role cannot read all rows of the extensions' tables",
+            expected: "a role that can copy them",
+            remedy:
+                "Grant it SELECT, and BYPASSRLS for row security, or list the table in migration.excludeTableData."
+        )
         block(
             .migrationData, source.incomparable, "rows cannot be identified in",
             expected: "a primary key, because a column type such as json has no equality operator",
@@ -132,7 +146,7 @@ struct MigrationPreflight {
             expected: "names of existing schemas, and of tables or partitions as schema.table",
             remedy: "Correct the names in the migration block.")
         block(
-            .migrationSchema, survey.cluster.missingRoles, "it does not have the roles",
+            .migrationSchema, undeclared(survey.cluster.missingRoles), "it does not have the roles",
             of: "cluster", expected: "every role that migration.roles maps to",
             remedy: "Declare each in postgres.roles, and apply.")
         block(
@@ -150,10 +164,11 @@ struct MigrationPreflight {
                 + " function, update the extension, or drop the index until the migration is finished."
         )
         block(
-            .migrationSchema, survey.start?.extensionDependents ?? [],
-            "these objects need an extension that is not migrated:",
-            expected: "no use of an excluded extension",
-            remedy: "Drop these objects, or add the extension to the image and stop excluding it.")
+            .migrationSchema, survey.start?.dependents ?? [],
+            "these objects need one that is not migrated:",
+            expected: "no use of an excluded extension or object that the cluster lacks",
+            remedy:
+                "Drop these objects, stop excluding what they need, or create that in the cluster.")
         block(
             .migrationSchema, survey.start?.superuserFunctions ?? [],
             "these SECURITY DEFINER functions or views would run as a superuser:",
@@ -186,7 +201,6 @@ struct MigrationPreflight {
         let omissions = [
             ("the schemas", block?.excludeSchemas), ("the rows of", block?.excludeTableData),
             ("the extensions", block?.excludeExtensions),
-            ("the rows of the extension tables", source.extensionTables),
             ("the privileges of", block?.roles.filter { $0.value == Catalog.drop }.keys.sorted()),
             ("the event triggers", source.eventTriggers),
             ("the passwords of the foreign tables", source.foreignTables),
@@ -245,11 +259,6 @@ struct MigrationPreflight {
             advise(
                 "materialized views are not copied, but refreshed after the copy and before the"
                     + " cutover: \(source.materializedViews.shortList)")
-        }
-        if source.locale != survey.cluster.locale {
-            advise(
-                "the encoding and collation are \(source.locale) in the source and"
-                    + " \(survey.cluster.locale) in the cluster, so text may sort differently")
         }
         if source.isPatroni {
             advise(

@@ -61,6 +61,7 @@ package struct MigrationRequest: Hashable, Sendable {
         "migration_schema": PackageResources.migration_schema_py,
         "migration_load": PackageResources.migration_load_py,
         "migration_rows": PackageResources.migration_rows_py,
+        "migration_extensions": PackageResources.migration_extensions_py,
         "migration_obstacles": PackageResources.migration_obstacles_py,
         "migration_expressions": PackageResources.migration_expressions_py,
         "migration_survey": PackageResources.migration_survey_py,

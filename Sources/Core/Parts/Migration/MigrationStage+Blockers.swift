@@ -20,11 +20,13 @@ extension MigrationStage {
         let ignored = situation.observed.configuration?.value?["ignore_slots"]?.array ?? []
         let poolers = (situation.desired.pooler?.nodes ?? []).compactMap { situation.node($0) }
         guard
-            !ignored.contains(Migration.rollbackSlot)
+            !ignored.contains(Migration.rollbackSlot) || survey.cluster.lacksDatabase
                 || poolers.contains(where: { $0.files[PoolerRoute.path] == nil })
         else { return }
         block(
-            "the migration block has not been applied",
+            survey.cluster.lacksDatabase
+                ? "the database does not exist yet, so the schema was not checked"
+                : "the migration block has not been applied",
             expected: "a cluster that is prepared for it",
             remedy: "Run matriarch apply first.")
     }

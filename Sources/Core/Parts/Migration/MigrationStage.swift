@@ -15,9 +15,8 @@ struct MigrationStage {
             return draft.block(
                 code: .migrationUnreachable, "cluster",
                 seen: "its database could not be read: \(reading?.reason ?? "it was not asked")",
-                expected: "a leader that has the database",
-                remedy:
-                    "Run matriarch apply if the database is new, and matriarch status otherwise."
+                expected: "a leader that answers",
+                remedy: "Run matriarch apply if the cluster is new, and matriarch status otherwise."
             )
         }
         let stage = MigrationStage(draft: draft, request: goal.request, survey: survey)

@@ -5,7 +5,9 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
     struct Cluster: Equatable, Sendable, Codable {
         var version: Int
         var walLevel: String
+        /// The encoding and the collation, which are the template's if the database does not exist.
         var locale: String
+        var lacksDatabase: Bool
         var timeline: Int
         /// The fence of an earlier migration.
         var hasLeftovers: Bool
@@ -44,7 +46,8 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         var materializedViews: [String]
         var foreignTables: [String]
         var eventTriggers: [String]
-        var extensionTables: [String]
+        /// Tables of extensions whose rows have to be copied, and that the role cannot read in full.
+        var unreadableExtensionTables: [String]
         var subscriptions: [String]
         /// Tables whose replica identity has a generated column.
         var generatedIdentities: [String]
@@ -69,7 +72,8 @@ package struct MigrationSurvey: Equatable, Sendable, Codable {
         /// Tables and views with an expression that could not be evaluated in time.
         var unevaluated: [String]
         var untruncatable: [String]
-        var extensionDependents: [String]
+        /// Objects that need an excluded extension, or an excluded object that the cluster lacks.
+        var dependents: [String]
         /// Dropped roles whose objects a superuser gets, and their SECURITY DEFINER functions and views.
         var superuserOwners: [String]
         var superuserFunctions: [String]

@@ -59,6 +59,28 @@ def extension_dependents(migration: Migration) -> list[str]:
         order by 1""", kept, wanted, *[migration.source.schemas] * 2)
 
 
+def schema_dependents(migration: Migration) -> list[str]:
+    """The migrated objects that need an object of an excluded schema which the cluster does not have."""
+    excluded = migration.request["excludeSchemas"]
+    needs: dict[tuple[str, str], list[str]] = {}
+    for dependent, kind, identity in migration.source.rows(
+            """select distinct o.type || ' ' || o.identity, used.type, used.identity from pg_depend d,
+                pg_identify_object(d.classid, d.objid, d.objsubid) o, pg_identify_object_as_address(d.classid, d.objid, d.objsubid) a,
+                pg_identify_object(d.refclassid, d.refobjid, 0) used
+            where d.deptype = 'n' and used.schema in (select quote_ident(unnest(%s::text[])))
+                and (a.object_names[1] = any (%s::text[]) or o.schema in (select quote_ident(unnest(%s::text[]))))
+                and not exists (select from pg_depend where deptype = 'e' and (classid, objid) = (d.classid, d.objid))""",
+            [excluded, *[migration.source.schemas] * 2]):
+        needs.setdefault((kind, identity), []).append(dependent)
+    present = migration.cluster.rows(
+        """select o.type, o.identity from pg_depend d join pg_namespace n on (d.refclassid, d.refobjid) = (n.tableoid, n.oid),
+            lateral (select d.classid, d.objid union select 'pg_type'::regclass, unnest(array[oid, typarray]) from pg_type
+                where (d.classid, d.objid) in ((tableoid, oid), ('pg_class'::regclass, typrelid))
+                union select 'pg_class'::regclass, indexrelid from pg_index where (d.classid, d.objid) = ('pg_class'::regclass, indrelid)) own,
+            pg_identify_object(own.classid, own.objid, 0) o where nspname = any (%s::text[])""", [excluded])
+    return sorted(f"{dependent} ({identity})" for kind, identity in needs.keys() - set(present) for dependent in needs[kind, identity])
+
+
 def unwritable(migration: Migration) -> list[str]:
     """The statements that the source's subscriber needs before it can apply changes to every table and to the marker."""
     source, admin = migration.source, migration.source_admin

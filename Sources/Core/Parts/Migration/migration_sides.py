@@ -281,7 +281,16 @@ class Migration:
 
     def __init__(self, request: dict[str, Any]) -> None:
         self.request = request
-        self.cluster = Side(self, "cluster", {**request["local"], "dbname": request["database"]})
+        try:
+            self.cluster = Side(self, "cluster", {**request["local"], "dbname": request["database"]})
+        except psycopg2.OperationalError:
+            if request["action"] != "survey":
+                raise
+            # The template shows what a new database would get.
+            self.cluster = Side(self, "cluster", {**request["local"], "dbname": "template1"})
+            if self.cluster.value("select true from pg_database where datname = %s", request["database"]):
+                raise
+        self.lacks_database = self.cluster.address["dbname"] != request["database"]
         if self.cluster.value("select pg_is_in_recovery()"):
             raise Failure("this member is no longer the leader")
         self.keywords = self.cluster.column("select word from pg_get_keywords() where catcode <> 'U'")

@@ -9,9 +9,11 @@ import psycopg2.extensions  # type: ignore[import-untyped]
 from database_comparison import setting_key
 from dump_roles import PROVIDER_SCHEMA
 from migration_expressions import evaluate_expressions
+from migration_extensions import marked
 from migration_load import common_objects, extension_owners
 from migration_obstacles import (
-    attachments, extension_dependents, generated_identities, incomparable, newly_public, server_settings, untruncatable, unwritable)
+    attachments, extension_dependents, generated_identities, incomparable, newly_public, schema_dependents, server_settings,
+    untruncatable, unwritable)
 from migration_roles import Roles
 from migration_rows import outside_references
 from migration_schema import EXTENSIONS, Schemas, compare, extensions
@@ -71,7 +73,7 @@ def survey_start(migration: Migration) -> dict[str, Any]:
               == [True, False] and "PRIVILEGES ON DATABASE" not in schemas.accepted]
     evaluation = evaluate_expressions(migration)
     return dict(
-        **survey_owners(schemas), extensionDependents=extension_dependents(migration), untruncatable=untruncatable(source),
+        **survey_owners(schemas), dependents=extension_dependents(migration) + schema_dependents(migration), untruncatable=untruncatable(source),
         pathDependent=evaluation.path_dependent, unevaluated=evaluation.unevaluated,
         roleDifferences=[*schemas.role_differences(is_loaded=False).values(), *closed],
         openDefaults=cluster.column("""select distinct rolname from pg_default_acl join pg_roles r on r.oid = defaclrole, aclexplode(defaclacl)
@@ -105,6 +107,7 @@ def survey_source(migration: Migration) -> dict[str, Any]:
     sizes = source.relations("relkind = 'r'", "pg_table_size(oid)")
     all_names = [row[0] for row in source.relations(
         "relkind <> 'p'", "(select nspname from pg_namespace where oid = relnamespace) || '.' || relname", with_excluded=True)]
+    all_names += [each.plain_name for each in marked(source, with_excluded=True)]
     may_subscribe = admin.is_superuser or any(has_role(admin, role) for role in SUBSCRIBERS)
     subscriber_needs = unwritable(migration) if may_subscribe else []
     return dict(
@@ -130,8 +133,7 @@ def survey_source(migration: Migration) -> dict[str, Any]:
         largeObjects=source.value("select count(*) from pg_largeobject_metadata"),
         materializedViews=source.names("relkind = 'm'"), foreignTables=source.names("relkind = 'f'"),
         eventTriggers=source.column("select evtname from pg_event_trigger order by 1"),
-        extensionTables=source.column(
-            "select unnest(extconfig)::regclass::text from pg_extension where extname = any (%s) order by 1", list(wanted)),
+        unreadableExtensionTables=[each.plain_name for each in marked(source) if not each.is_readable],
         subscriptions=source.column(f"""select subname from pg_subscription where subname <> '{NAME}' and subenabled
             and subdbid = (select oid from pg_database where datname = current_database()) order by 1"""),
         generatedIdentities=sorted(set(generated_identities(source)) - source.key_indexes().keys()),
@@ -254,7 +256,7 @@ def survey(migration: Migration) -> dict[str, Any]:
     cluster, state = migration.cluster, migration.state
     result: dict[str, Any] = dict(cluster=dict(
         version=cluster.version, walLevel=cluster.value("show wal_level"), locale=cluster.value(LOCALE),
-        timeline=migration.timeline, hasLeftovers=not state and cluster.fence is not None, tables=[],
+        lacksDatabase=migration.lacks_database, timeline=migration.timeline, hasLeftovers=not state and cluster.fence is not None, tables=[],
         missingRoles=sorted({*filter(None, migration.request["roles"].values())}
                             - {*cluster.column("select rolname from pg_roles")})))
     if state:
@@ -263,6 +265,8 @@ def survey(migration: Migration) -> dict[str, Any]:
         return result
     try:
         result["source"] = survey_source(migration)
+        if migration.lacks_database:
+            return result
         result["logins"] = survey_logins(migration)
         if not state or state.get("isLoading"):
             result["start"] = survey_start(migration)

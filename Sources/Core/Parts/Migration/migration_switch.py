@@ -5,6 +5,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from migration_copy import publish_tables, refresh_views, settle
+from migration_extensions import copy_extension_rows
 from migration_fence import add_triggers, install, writes_stopped
 from migration_rows import Snapshot, broken_references
 from migration_schema import compare, stamp
@@ -90,10 +91,16 @@ def prove(migration: Migration) -> None:
             problems[table] = f"has {old[table][0]} rows in the {sides[0].name} and {new[table][0]} in the {sides[1].name}"
         elif old[table] != new[table]:
             problems[table] = "has the same number of rows on both sides, but their values differ"
+    findings = [f"the table {table} {problem}" for table, problem in problems.items()] or compare(migration)
+    began, rows = time.monotonic(), sum(count for count, _ in old.values())
+    try:
+        rows += copy_extension_rows(migration, is_rehearsal=True)
+    except Failure as error:
+        findings.append(str(error))
+    pause += time.monotonic() - began
     migration.save(provenTables=tables, proof=dict(
         id=secrets.token_hex(8), timeline=timeline, schema=schema, finishedAt=int(time.time()), tables=len(written),
-        rows=sum(count for count, _ in old.values()), differing=list(problems), pauseSeconds=round(pause, 2),
-        problems=[f"the table {table} {problem}" for table, problem in problems.items()] or compare(migration)))
+        rows=rows, differing=list(problems), pauseSeconds=round(pause, 2), problems=findings))
 
 
 def require_equal(problems: list[str]) -> None:
@@ -181,6 +188,7 @@ def switch(migration: Migration, to: str, keeps_follower: bool) -> None:
                 # Unrelated DDL must not keep an operator from rolling back.
                 check_readiness(migration)
             copy_sequences(writer, follower)
+            copy_extension_rows(migration)
             if keeps_follower:
                 follower.create_slot(SLOT)
             if time.monotonic() > deadline:

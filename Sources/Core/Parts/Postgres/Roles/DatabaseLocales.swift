@@ -1,7 +1,7 @@
 /// Declared locales that a database cannot get.
 extension Draft {
     /// glibc takes en_US.UTF-8 and en_US.utf8 for the same locale.
-    private static func normalized(locale: String) -> String {
+    static func normalized(locale: String) -> String {
         locale.lowercased().filter { $0 != "-" }
     }
 
