@@ -33,6 +33,7 @@ details: |
 seen: { postgres-1: { role: replica } }
 command: switchover
 plan: |
-  [] -> #1 kill:postgres-1, outage, hazard outage, it is the leader, but PostgreSQL is starting; Patroni promotes postgres-2 when the leader lock expires, within 30 s
+  [] -> #1 kill:postgres-1, outage, hazard data-loss, hazard outage, it is the leader, but PostgreSQL is starting; Patroni promotes postgres-2 when the leader lock expires, within 30 s
   [1] -> #2 start:postgres-1, it rejoins as a replica
+  impact: data lost: unlogged rows and replication slots may be lost, because PostgreSQL on postgres-1 could not be queried
   alarm: writes are failing because postgres-1 is the leader, but PostgreSQL is starting
