@@ -126,6 +126,7 @@ enum Replication: Sendable {
                 "primary_start_timeout": .int(10),
             ]
             parameters["wal_sender_timeout"] = .string("20s")
+            parameters["wal_retrieve_retry_interval"] = .string("1s")
         case .oneStandby: fields["synchronous_mode"] = .bool(true)
         case .asynchronous: break
         }

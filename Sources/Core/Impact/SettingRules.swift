@@ -49,7 +49,7 @@ extension SettingRule.Table {
         log_* track_* auto_explain.* pg_stat_statements.* bg_mon.* compute_query_id autovacuum_* vacuum_cost_*
         bgwriter_* checkpoint_* wal_compression wal_buffers shared_buffers *_collapse_limit enable_partitionwise_*
         hash_mem_multiplier effective_cache_size *_io_concurrency *_cost default_statistics_target jit
-        max_parallel_* tcp_keepalives_*
+        max_parallel_* tcp_keepalives_* wal_retrieve_retry_interval
         """: .harmless,
     ]
 

@@ -90,7 +90,7 @@ import Testing
         let found = try configuration("configuration: { postgresql: { parameters: \(declared) } }")
         #expect(
             found["postgresql"]?["parameters"]?.canonicalText
-                == #"{"TCP_Keepalives_Idle":60,"tcp_keepalives_count":null,"tcp_keepalives_interval":3,"wal_sender_timeout":"20s"}"#
+                == #"{"TCP_Keepalives_Idle":60,"tcp_keepalives_count":null,"tcp_keepalives_interval":3,"wal_retrieve_retry_interval":"1s","wal_sender_timeout":"20s"}"#
         )
     }
 }

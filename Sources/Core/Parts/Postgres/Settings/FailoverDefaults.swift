@@ -12,8 +12,11 @@ enum FailoverDefaults {
     /// `tcp_user_timeout` would also end that of a client that only pauses while it reads a large result.
     static let sysctls = ["net.ipv4.tcp_retries2": "5"]
 
-    /// The parameters of the preset `fast`, which also gives up on a silent standby when Patroni does.
-    static let fastParameters = keepalives.merging(["wal_sender_timeout": .string("20s")]) { $1 }
+    /// The parameters of the preset `fast`, which also gives up on a silent standby when Patroni does. A replica that
+    /// has just looked for WAL in vain sleeps for `wal_retrieve_retry_interval`, even if it is being promoted.
+    static let fastParameters = keepalives.merging([
+        "wal_sender_timeout": .string("20s"), "wal_retrieve_retry_interval": .string("1s"),
+    ]) { $1 }
 
     static let timingKeys = ["ttl", "loop_wait", "retry_timeout"]
 }
