@@ -30,7 +30,7 @@ class ExtensionRowTests(Migrating):
     def test_the_rows_move_with_the_cutover_and_the_rollback(self):
         self.start_with_settings()
         self.assertEqual(self.prove(), [])
-        self.assertEqual(self.new("select count(*) from setting", user="postgres"), "1")
+        self.assertEqual(self.settings(self.new), '["built in"]|1')
         self.old("insert into setting (value) values ('after the proof')", user="postgres")
         for action in ("prepare_rollback", "prepare_switch", "cutover", "confirm_rollback"):
             self.act(action)
@@ -48,6 +48,24 @@ class ExtensionRowTests(Migrating):
         self.request["excludeTableData"] = ["public.setting"]
         self.assertEqual(self.act("survey")["source"]["unknownExclusions"], [])
         self.assertEqual(self.prove(), [])
+
+    def test_rows_that_only_one_side_ever_had_are_not_deleted(self):
+        self.start_with_settings("insert into setting values (20, 'own')")
+        self.assertIn("that would delete rows which only the cluster has", self.prove()[0])
+        self.request["excludeTableData"] = ["public.setting"]
+        self.cut_over()
+        self.request["excludeTableData"] = []
+        self.act("prepare_switch")
+        self.act("rollback")
+        self.assertEqual(self.settings(self.old), r'["built in", "two\nlines", null]|12')
+
+    def test_a_foreign_key_may_refer_to_them(self):
+        self.start_with_settings()
+        for side in (self.new, self.old):
+            side("alter table film add setting int references setting", user="postgres")
+        self.old("update film set setting = 11 where id = 1")
+        self.cut_over()
+        self.assertEqual(self.new("select count(*) from film join setting s on s.id = setting", user="postgres"), "1")
 
     def test_the_code_of_a_tables_ordinary_owner_does_not_run_as_a_superuser(self):
         self.request["acceptDifferences"] = ["PRIVILEGES ON TABLE public.setting", "PRIVILEGES ON SEQUENCE public.setting_id_seq"]

@@ -335,6 +335,11 @@ class Migration:
         return side
 
     @property
+    def writer_is_source(self) -> bool:
+        """Also before the start."""
+        return self.state.get("writer") != "cluster"
+
+    @property
     def writer(self) -> Side:
         return self.cluster if self.state["writer"] == "cluster" else self.source
 

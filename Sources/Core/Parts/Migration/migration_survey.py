@@ -9,7 +9,7 @@ import psycopg2.extensions  # type: ignore[import-untyped]
 from database_comparison import setting_key
 from dump_roles import PROVIDER_SCHEMA
 from migration_expressions import evaluate_expressions
-from migration_extensions import marked
+from migration_extensions import marked, refuse_jobs
 from migration_load import common_objects, extension_owners
 from migration_obstacles import (
     attachments, extension_dependents, generated_identities, incomparable, newly_public, schema_dependents, server_settings,
@@ -65,6 +65,7 @@ def survey_owners(schemas: Schemas) -> dict[str, list[str]]:
 def survey_start(migration: Migration) -> dict[str, Any]:
     """What matters only before the schema is loaded."""
     source, cluster, schemas = migration.source, migration.cluster, Schemas(migration)
+    refuse_jobs(migration)
     carried, omitted = schemas.settings()
     owner = source.value("select pg_get_userbyid(datdba) from pg_database where datname = current_database()")
     tables = len(source.relations("relkind in ('r', 'p')", with_excluded=True))

@@ -120,6 +120,8 @@ def prepare_switch(migration: Migration) -> None:
             raise Failure("the source has not copied the cluster's new tables within an hour")
     catch_up(migration)
     admin = migration.admin(follower)
+    # Views and foreign keys may need these rows.
+    copy_extension_rows(migration)
     refresh_views(admin if admin.is_superuser else follower)
     if writer.name == "source":
         # An earlier release may have started this migration.
