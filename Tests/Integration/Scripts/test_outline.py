@@ -7,7 +7,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parents[3] / "Sources/Core/Parts/Postgres/Database"))
-from database_comparison import outline
+from database_comparison import outline  # noqa: E402
 
 
 class OutlineTests(unittest.TestCase):
