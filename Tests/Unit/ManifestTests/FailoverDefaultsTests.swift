@@ -77,7 +77,7 @@ import Testing
         let local = "configuration: { postgresql: { parameters: { synchronous_commit: local } } }"
         #expect(try times(configuration(local)) == "20 2 6 -")
         let role = "roles: { batch: { settings: { synchronous_commit: local } } }"
-        #expect(try times(configuration(role)) == "20 2 6 -")
+        #expect(try times(configuration(role)) == "20 2 6 10")
         #expect(try times(configuration(zone: "west")) == "30 10 10 -")
         #expect(
             try times(configuration(zone: "west", rollout: "{ failover: fast }")) == "20 2 6 10")

@@ -3,8 +3,13 @@ extension ClusterHealth {
     /// Whether the replication mode, the manifest or a setting made in SQL allows such commits.
     func hasUnconfirmedCommits(in desired: Desired) -> Bool {
         // A leader with a full disk may answer no query, so the declared value counts too.
-        Rules.synchronousStandbys(observed.configuration?.value) == 0
-            || desired.postgres.declaresUnconfirmedCommits || unconfirmedCommits(in: desired) != nil
+        let name = "synchronous_commit"
+        let declared = SettingOverride(
+            name: name, value: desired.postgres.parameter(name)?.plainText)
+        return Rules.synchronousStandbys(observed.configuration?.value) == 0
+            || declared.defeatsSynchronousCommit
+            || unconfirmedCommits(in: desired) != nil
+            || !desired.postgres.catalog.asynchronousOwners.isEmpty
     }
 
     /// Why commits return before a standby has them, although the manifest does not exempt their role or database.
@@ -18,14 +23,5 @@ extension ClusterHealth {
         return override?.text
             ?? (activity?.waitsForStandby == false
                 ? "synchronous_commit does not wait for a standby" : nil)
-    }
-}
-
-extension Postgres {
-    /// Whether the manifest sets `synchronous_commit` so that some commits do not wait for a replica.
-    var declaresUnconfirmedCommits: Bool {
-        let name = "synchronous_commit"
-        return SettingOverride(name: name, value: parameter(name)?.plainText)
-            .defeatsSynchronousCommit || !catalog.asynchronousOwners.isEmpty
     }
 }

@@ -39,9 +39,13 @@ extension Desired {
         var parameters = FailoverDefaults.keepalives
         if rollout.recovery == .fast {
             parameters = FailoverDefaults.fastParameters
-            // A failover from a leader that could still recover must not lose commits.
+            // A failover from a leader that could still recover must not lose commits. A role or database that
+            // declares the risk for its own commits does not slow the failover for all others.
+            let commit = SettingOverride(
+                name: "synchronous_commit",
+                value: postgres.parameter("synchronous_commit")?.plainText)
             if Rules.synchronousStandbys(declared.filled(from: .object(defaults))) > 0,
-                !postgres.declaresUnconfirmedCommits, declared["master_start_timeout"] == nil
+                !commit.defeatsSynchronousCommit, declared["master_start_timeout"] == nil
             {
                 defaults["primary_start_timeout"] = .int(10)
             }
