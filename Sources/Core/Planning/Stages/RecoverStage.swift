@@ -173,6 +173,11 @@ struct RecoverStage: Stage {
             after: order.after, done: .commandSucceeded, limit: .seconds(60))
         order.after = [checked]
         order.follow(others, because: "it follows \(kept)")
+        if others.isEmpty, StrictMode.isOn(situation.wantedConfiguration) {
+            draft.advise(
+                code: .synchronousStandbyMissing,
+                "commits on \(kept) will wait until it has a replica, so run matriarch apply next")
+        }
     }
 
     /// Beside a leader only the member that parted from it is touched.
