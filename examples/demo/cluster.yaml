@@ -50,8 +50,6 @@ postgres:
         maintenance_work_mem: 753MB
         # Keeps more sorts and hashes in memory. Each of them may use this much.
         work_mem: 6MB
-        # Fewer checkpoints under heavy writes, for at most 5% of the disk.
-        max_wal_size: 8GB
         # Random reads are cheap on SSDs. Remove this for spinning disks.
         random_page_cost: 1.1
         # SSDs serve many reads at once. Remove this for spinning disks.
