@@ -3,7 +3,7 @@ import Foundation
 /// How much of an expensive test runs: a sample in the debug build of `make test`, and everything in the optimized
 /// build of `make release-test`.
 package enum Tier {
-    /// `make integration` sets `ALL_CASES=1`, to run some tests without sampling in the debug build.
+    /// The longer tiers set `ALL_CASES=1`, to run some tests without sampling, even in the debug build.
     package static let wantsAllCases = ProcessInfo.processInfo.environment["ALL_CASES"] == "1"
 
     package static func choose<Value>(debug: Value, optimized: Value) -> Value {

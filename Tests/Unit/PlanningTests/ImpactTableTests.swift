@@ -7,7 +7,7 @@ import Testing
 @Suite("The impact of every manifest key") struct ImpactTableTests {
     private static let environment = ProcessInfo.processInfo.environment
 
-    /// `make test` plans one edit of a sample of the keys, and `make integration` plans all edits with `ALL_CASES=1`.
+    /// `make test` plans one edit of a sample of the keys, and `make release-test` plans all edits with `ALL_CASES=1`.
     /// That also plans each edit as a preview and offline. `IMPACT_KEYS=backups` selects rows.
     @Test("adding, changing, removing and reordering must have the reviewed impact")
     func edits() throws {

@@ -16,7 +16,7 @@ import Testing
     /// The keys whose edits take two applies: one moves the files or adds the new CA, and the other does the rest.
     private static let inTwoApplies: Set = ["project.directory", "secrets.authority", "tls.ca"]
 
-    /// `make test` tries a sample of the rows, and `make integration` tries all of them with `ALL_CASES=1`.
+    /// `make test` tries a sample of the rows, and `make release-test` tries all of them with `ALL_CASES=1`.
     /// `IMPACT_KEYS=backups` selects rows.
     @Test(
         "applying A, B and A must give the cluster that A creates, for every row of the impact table",
