@@ -9,7 +9,8 @@ enum CommandOutputs {
     /// - Returns: standard output of each command that exited with 0.
     static func run(
         _ commands: [[String]], in folder: String, environment: [String: String], limit: Duration,
-        outputLimit: Int
+        outputLimit: Int,
+        descriptors: matriarch_descriptors = .init(input: -1, errors: -1, extra: -1)
     ) -> [[String]: Result<[UInt8], SourceProblem>] {
         var outputs: [[String]: Result<[UInt8], SourceProblem>] = [:]
         var running: [RunningCommand] = []
@@ -17,7 +18,8 @@ enum CommandOutputs {
         for arguments in Set(commands) {
             do throws(SourceProblem) {
                 running.append(
-                    try RunningCommand(arguments, in: folder, environment: environment))
+                    try RunningCommand(arguments, in: folder, environment: environment, descriptors)
+                )
             } catch {
                 outputs[arguments] = .failure(error)
             }
@@ -58,11 +60,12 @@ final class RunningCommand {
     private var problem: SourceProblem?
 
     init(
-        _ arguments: [String], in folder: String, environment: [String: String]
+        _ arguments: [String], in folder: String, environment: [String: String],
+        _ descriptors: matriarch_descriptors
     ) throws(SourceProblem) {
         var process: pid_t = 0
         var output: Int32 = -1
-        let code = Self.spawn(arguments, in: folder, environment, &process, &output)
+        let code = Self.spawn(arguments, in: folder, environment, descriptors, &process, &output)
         guard code == 0 else { throw Self.notStarted(arguments, code) }
         self.arguments = arguments
         self.process = process
@@ -82,14 +85,14 @@ final class RunningCommand {
 
     private static func spawn(
         _ arguments: [String], in folder: String, _ environment: [String: String],
-        _ process: inout pid_t, _ output: inout Int32
+        _ descriptors: matriarch_descriptors, _ process: inout pid_t, _ output: inout Int32
     ) -> Int32 {
         guard arguments.first?.isEmpty == false else { return ENOENT }
         let variables = environment.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         let texts = unsafe arguments.map { unsafe strdup($0) } + [nil]
         let settings = unsafe variables.map { unsafe strdup($0) } + [nil]
         defer { unsafe (texts + settings).forEach { unsafe free($0) } }
-        return unsafe matriarch_spawn(texts, settings, folder, &process, &output)
+        return unsafe matriarch_spawn(texts, settings, folder, descriptors, &process, &output)
     }
 
     /// Takes what is there without waiting.

@@ -92,8 +92,13 @@ package struct SecretResolver: Sendable {
     }
 
     /// Like `resolve`, but a secret without a value is not an error.
-    package func survey(_ sources: [SecretName: SecretSource]) async -> SecretSurvey {
-        await BlockingWork.shared.run { find(sources, in: stored(for: sources)) }
+    /// - Parameter decrypts: whether `sops` is run for an encrypted secrets file.
+    package func survey(_ sources: [SecretName: SecretSource], decrypts: Bool = true) async
+        -> SecretSurvey
+    {
+        await BlockingWork.shared.run {
+            find(sources, in: stored(for: sources, decrypts: decrypts))
+        }
     }
 
     private func look(
@@ -102,6 +107,11 @@ package struct SecretResolver: Sendable {
         let stored = stored(for: sources)
         if let problem = stored.problem { throw SecretsFailure(problems: [problem]) }
         let found = find(sources, in: stored, refusesConflicts: isUnattended)
+        if let reason = stored.whyNotDecrypted,
+            found.absent.contains(where: { sources[$0]?.variable != nil })
+        {
+            throw SecretsFailure(problems: [reason], areAbsent: true)
+        }
         guard found.failures.isEmpty else {
             throw SecretsFailure(
                 problems: found.problems(), areAbsent: found.absent.count == found.failures.count)
@@ -111,10 +121,13 @@ package struct SecretResolver: Sendable {
     }
 
     /// Reads the secrets file, if any of these secrets can come from it.
-    private func stored(for sources: [SecretName: SecretSource]) -> StoredVariables {
-        let isNeeded = sources.values.contains { if case .environment = $0 { true } else { false } }
+    private func stored(for sources: [SecretName: SecretSource], decrypts: Bool = true)
+        -> StoredVariables
+    {
+        let isNeeded = sources.values.contains { $0.variable != nil }
         return StoredVariables(
-            path: isNeeded ? secretsFile : nil, in: folder, allowsPipes: !isUnattended)
+            path: isNeeded ? secretsFile : nil, in: folder, isUnattended: isUnattended,
+            sops: decrypts ? SOPS(environment: environment) : nil)
     }
 
     private func find(

@@ -9,20 +9,47 @@ struct StoredVariables {
     /// Why the file is unusable although it exists.
     private(set) var problem: String?
     private(set) var warning: String?
+    /// Why an encrypted file provides no values.
+    private(set) var whyNotDecrypted: String?
 
-    /// - Parameter path: relative to `folder`; `nil` if the manifest names no file.
-    init(path: String?, in folder: String, allowsPipes: Bool) {
+    /// - Parameters:
+    ///   - path: relative to `folder`; `nil` if the manifest names no file.
+    ///   - isUnattended: reads only a regular file, and contacts no key service.
+    ///   - sops: `nil` leaves an encrypted file unread.
+    init(path: String?, in folder: String, isUnattended: Bool, sops: SOPS?) {
         self.path = path
         guard let path else { return }
         let read = SecretFile.read(
-            path, in: folder, limit: SecretsFile.maximumBytes, allowsPipes: allowsPipes)
-        warning = read.warning
+            path, in: folder, limit: 4 * SecretsFile.maximumBytes, allowsPipes: !isUnattended)
         switch read.content {
         case .success(let bytes):
+            if let encrypted = SOPSFile(bytes) {
+                decrypt(encrypted, at: path, isUnattended: isUnattended, with: sops)
+                return
+            }
+            warning = read.warning
             do { file = try SecretsFile(bytes) } catch { problem = "\(path) \(error)" }
+            if SOPSFile.Format(ofEncryptedFile: path) != nil {
+                problem = "\(path) \(SOPSFile.notEncrypted)"
+            }
         case .failure(let failure) where failure.isAbsent: absence = failure.found
         case .failure(let failure): problem = "\(failure.found); \(failure.advice)"
         }
+    }
+
+    /// Without a key, the environment can still provide every variable.
+    private mutating func decrypt(
+        _ encrypted: SOPSFile, at path: String, isUnattended: Bool, with sops: SOPS?
+    ) {
+        var reason = "is encrypted"
+        if isUnattended, encrypted.usesKeyService {
+            // Whoever can merge could send this machine's token to any address.
+            reason =
+                "is also encrypted for a key service, which the controller does not contact; use only age keys"
+        } else if let sops {
+            do { return file = try sops.decrypt(encrypted) } catch { reason = error.description }
+        }
+        whyNotDecrypted = "\(path) \(reason)"
     }
 
     /// The value of a variable.
@@ -34,7 +61,8 @@ struct StoredVariables {
         var advice = "export it before running matriarch"
         if let absence {
             found += ", and \(absence)"
-            advice = "restore that file from your backup, or export the variable"
+            advice =
+                "restore that file from your backup, run matriarch secrets --recover, or export the variable"
         } else if let path {
             guard let value = file.values[variable] else {
                 return .failure(

@@ -5,10 +5,13 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
+int matriarch_memory_file(void) { return memfd_create("matriarch", MFD_CLOEXEC); }
+
 int matriarch_spawn(char *const arguments[], char *const environment[], const char *folder,
-                    pid_t *process, int *output) {
+                    struct matriarch_descriptors given, pid_t *process, int *output) {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC)) return errno;
 
@@ -23,8 +26,11 @@ int matriarch_spawn(char *const arguments[], char *const environment[], const ch
     sigaddset(&ignored, SIGINT);
     sigaddset(&ignored, SIGTERM);
 
-    int code = posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0);
+    int code = given.input < 0 ? posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
+                               : posix_spawn_file_actions_adddup2(&actions, given.input, 0);
     if (!code) code = posix_spawn_file_actions_adddup2(&actions, ends[1], 1);
+    if (!code && given.errors >= 0) code = posix_spawn_file_actions_adddup2(&actions, given.errors, 2);
+    if (!code && given.extra >= 0) code = posix_spawn_file_actions_adddup2(&actions, given.extra, 3);
     if (!code) code = posix_spawn_file_actions_addchdir_np(&actions, folder);
     if (!code) code = posix_spawnattr_setsigmask(&attributes, &none);
     if (!code) code = posix_spawnattr_setsigdefault(&attributes, &ignored);

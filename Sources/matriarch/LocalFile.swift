@@ -108,6 +108,13 @@ enum LocalFile {
         return "/" + whole.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
     }
 
+    /// The absolute path without links; `nil` if nothing is there.
+    static func real(_ path: String) -> String? {
+        guard let resolved = unsafe realpath(path, nil) else { return nil }
+        defer { unsafe free(resolved) }
+        return unsafe String(cString: resolved)
+    }
+
     /// With those above it.
     static func makeFolder(_ path: String) throws(Failure) {
         guard !isFolder(path) else { return }

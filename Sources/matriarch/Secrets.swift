@@ -30,7 +30,7 @@ extension ManifestFiles.Entry {
     }
 
     /// Warnings about the secrets file, unresolved references, and Supabase's API keys, as far as these are available.
-    /// The manifest may not have been reviewed, so no command is run.
+    /// The manifest may not have been reviewed, so neither a command nor `sops` is run.
     func secretWarnings() async -> [Problem] {
         let keys =
             desired.hasSupabase
@@ -42,7 +42,7 @@ extension ManifestFiles.Entry {
             case .command: false
             }
         }
-        let survey = await resolver(isUnattended: true).survey(sources)
+        let survey = await resolver(isUnattended: true).survey(sources, decrypts: false)
         var warnings = survey.secrets.unresolved.mapValues { "\($0). \(UnresolvedSecret.remedy)" }
         if desired.hasSupabase {
             warnings.merge(SupabaseKey.warnings(about: survey.secrets, at: Moment.seconds)) {

@@ -5,6 +5,9 @@ package enum SecretSource: Hashable, Sendable {
     case file(String)
     /// Run without a shell; standard output, one trailing newline dropped.
     case command([String])
+
+    /// The variable of an `env` source.
+    package var variable: String? { if case .environment(let name) = self { name } else { nil } }
 }
 
 /// A value that cannot be printed, logged, interpolated or encoded (S10).

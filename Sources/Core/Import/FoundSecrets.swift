@@ -157,7 +157,7 @@ extension FoundSecrets.Place {
 
 extension Template {
     /// The secrets with which it makes this text; `nil`: it never does.
-    func secrets(in text: String, _ database: DatabaseEndpoint) -> [SecretName: String]? {
+    func secrets(in text: String, _ database: DatabaseEndpoint?) -> [SecretName: String]? {
         var found: [SecretName: String] = [:]
         var rest = text[...]
         for (index, segment) in segments.enumerated() {
@@ -166,8 +166,7 @@ extension Template {
                 guard rest.hasPrefix(literal) else { return nil }
                 rest = rest.dropFirst(literal.count)
             case .database(let fact):
-                let value = database.text(fact)
-                guard rest.hasPrefix(value) else { return nil }
+                guard let value = database?.text(fact), rest.hasPrefix(value) else { return nil }
                 rest = rest.dropFirst(value.count)
             case .hashedSecret: return nil
             case .secret(let name), .encodedSecret(let name):

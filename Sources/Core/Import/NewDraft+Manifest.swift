@@ -203,7 +203,7 @@ extension NewDraft {
         let fields: [ManifestTree.Field?] = [
             .init("apiVersion", "matriarch/v1"), .init("kind", "Cluster"), .init("name", name),
             features.dnsName.map { .init("dnsName", $0) },
-            .init("secretsFile", "\(name).secrets.env"),
+            .init("secretsFile", features.usesSOPS ? "\(name).sops.yaml" : "\(name).secrets.env"),
             .init("nodes", servers.map(ManifestDraft.node)), .init("secrets", secrets),
             .init("etcd", [image(NewManifest.images.etcd), .init("members", etcd)] + etcdTimings),
             postgres, haproxy(on: proxies), features.poolMode.map { pooler(on: proxies, mode: $0) },

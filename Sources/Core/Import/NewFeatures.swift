@@ -15,6 +15,8 @@ package struct NewFeatures: Sendable {
     /// Declines synchronous replication, which is otherwise chosen where there is a replica.
     package var isAsynchronous = false
     package var dnsName: String?
+    /// Whether the secrets file is encrypted.
+    package var usesSOPS = false
     /// The zone of each server, in their order; empty for none.
     package var zones: [String] = []
     /// The start of the name of every secret's variable, so that no other cluster has the same variables.

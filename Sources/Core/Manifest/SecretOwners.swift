@@ -38,8 +38,7 @@ package struct SecretOwners: Sendable {
     )? {
         let own = Owner(desired)
         let conflicts = desired.ownSecrets.sorted { $0.key < $1.key }.compactMap { name, source in
-            let variable: String? =
-                if case .environment(let variable) = source { variable } else { nil }
+            let variable = source.variable
             let isStored = variable.map(stored.contains) == true
             return owners[source]?.first {
                 !$0.isSameCluster(as: own) && (!isStored || $0.secretsFile == own.secretsFile)

@@ -19,6 +19,8 @@ package struct SecretsFile: Equatable, Sendable {
     /// A file without any values.
     package init() {}
 
+    init(values: [String: Secret]) { self.values = values }
+
     /// Parses a file. A byte order mark, Windows line endings, comments and `export` are accepted.
     package init(_ bytes: [UInt8]) throws(Malformed) {
         guard bytes.count <= Self.maximumBytes else {

@@ -112,7 +112,7 @@ struct ConnectCommand: AsyncParsableCommand {
         let passwordFile = LocalFile.absolute(entry.path("\(desired.name)-monitoring.password"))
         if showPassword {
             let value = try await entry.secrets(desired.secrets.filter { $0.key == secret })[secret]
-            try SecretGenerator.keepOutOfGit(passwordFile)
+            try PlainSecretFile.keepOutOfGit(passwordFile)
             try LocalFile.write(value?.reveal() ?? "", to: passwordFile)
         }
         let hasTLS = !desired.secretsOfAuthority.isEmpty

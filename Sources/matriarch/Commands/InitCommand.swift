@@ -13,7 +13,8 @@ struct InitCommand: AsyncParsableCommand {
 
             The manifest enables TLS, and declares a database that the role app owns. The secrets \
             are generated and saved in NAME.secrets.env next to the manifest. That file is added \
-            to .gitignore. Back it up: the CA's secret cannot be recovered.
+            to .gitignore. Back it up: the CA's secret cannot be recovered. With --sops, they \
+            are encrypted in NAME.sops.yaml instead, which you commit.
 
             Examples:
 
@@ -100,7 +101,8 @@ struct InitCommand: AsyncParsableCommand {
         let (prefix, exported) = (features.variablePrefix, SSHUser.current().facts.environment)
         let credentials = [features.storage, features.uploads].flatMap { $0?.variables ?? [] }
         let given = credentials.reduce(into: exported) { $0[prefix + $1] = exported[$1] }
-        let outcome = try await SecretGenerator(entry: entry, environment: [:], given: given).run()
+        let outcome = try await SecretGenerator(entry: entry, countsExported: false, given: given)
+            .run()
         guard outcome.problems.isEmpty else { throw Failure(outcome.problems) }
         let variables = (outcome.added[path] ?? []).compactMap { name -> String? in
             guard case .environment(let variable)? = desired.secrets[name] else { return nil }
@@ -109,10 +111,12 @@ struct InitCommand: AsyncParsableCommand {
         let copied = variables.filter { exported[$0]?.isEmpty == false }
         let ignored = variables.map { String($0.dropFirst(prefix.count)) }
             .filter { exported[$0]?.isEmpty == false && !credentials.contains($0) }
+        let isEncrypted = features.usesSOPS
         let lines = [
             existed
                 ? "The secrets are in \(path). The values that were already there were kept."
-                : "The secrets are in \(path), which only you can read and git ignores.",
+                : "The secrets are in \(path), which "
+                    + (isEncrypted ? "SOPS has encrypted." : "only you can read and git ignores."),
             copied.isEmpty
                 ? nil
                 : "Taken from your environment: \(copied.joined(separator: ", "))."
@@ -121,7 +125,9 @@ struct InitCommand: AsyncParsableCommand {
                 ? nil
                 : "Not taken from your environment, because this cluster's variables begin with \(prefix):"
                     + " \(ignored.joined(separator: ", ")). To use such a value, enter it in that file.",
-            "Back up that file now, for example in a password manager. It is the only copy.",
+            isEncrypted
+                ? "Commit that file, and back up your age key. Without the key of a recipient, the secrets are lost."
+                : "Back up that file now, for example in a password manager. It is the only copy.",
             desired.encryptsBackups
                 ? "It has the backups' encryption key. Without that key, nobody can read the backups."
                 : nil,
@@ -132,18 +138,12 @@ struct InitCommand: AsyncParsableCommand {
 
     /// Two clusters with the same name would otherwise share their passwords and their CA.
     private func refuseSharing(_ file: String, in folder: String) throws(Failure) {
-        for other in try LocalFile.names(in: folder)
-        where other.hasSuffix(".yaml") || other.hasSuffix(".yml") {
-            let path = "\(folder)/\(other)"
-            guard LocalFile.isFile(path), let bytes = try? LocalFile.read(path),
-                ManifestDecoder.decode(bytes, file: path).clusters.contains(where: {
-                    $0.secretsFile == file
-                })
-            else { continue }
-            throw Failure(
-                "\(file) holds the secrets of the cluster in \(other); give the new cluster another name with --name",
-                ending: .refused)
-        }
+        guard
+            let other = ManifestFiles.clusters(in: folder).first(where: { $0.secretsFile == file })
+        else { return }
+        throw Failure(
+            "\(file) holds the secrets of the cluster \(other.name) in this directory; give the new cluster another name with --name",
+            ending: .refused)
     }
 
     private func logins() throws(Failure) -> [String] {
@@ -236,8 +236,15 @@ struct FeatureOptions: ParsableArguments {
             valueName: "zones"))
     var zones: String?
 
+    @Flag(
+        help:
+            "Encrypt the secrets with SOPS, for the age recipients in .sops.yaml or SOPS_AGE_RECIPIENTS."
+    )
+    var sops = false
+
     func features() throws(Failure) -> NewFeatures {
         var features = NewFeatures()
+        features.usesSOPS = sops
         (features.hasSupabase, features.dnsName) = (supabase, dnsName)
         features.poolMode = poolMode ?? (pooler ? .session : nil)
         let answer = backups ?? askForBucket()

@@ -44,7 +44,7 @@ world:
   servers:
     db-1: { address: 203.0.113.11, private: 10.0.0.1 }
 run: sh -c 'matriarch init root@203.0.113.11 -o staging.yaml && matriarch init root@203.0.113.11 -o production.yaml'
-has: [main.secrets.env holds the secrets of the cluster in staging.yaml]
+has: [main.secrets.env holds the secrets of the cluster main in this directory]
 exit: 3
 ---
 # The database accepted logins from the internet, including the superuser's.
