@@ -2,6 +2,8 @@
 package struct YAMLMark: Hashable, Sendable, Comparable, CustomStringConvertible {
     package var line: Int
     package var column: Int
+    /// The file that the text came from, if the parser was told. Merged documents have marks of several files.
+    package var file: String?
     package static let start = YAMLMark(line: 1, column: 1)
     package var description: String { "\(line):\(column)" }
     package static func < (left: Self, right: Self) -> Bool {
@@ -50,6 +52,8 @@ package struct YAMLScalar: Hashable, Sendable {
     }
     package var text: String
     package var style: Style
+
+    package init(text: String, style: Style) { (self.text, self.style) = (text, style) }
 }
 
 /// One `key: value` of a mapping. Keys are always text here.

@@ -6,7 +6,8 @@ package struct YAMLStream: Sendable {
     package var problems: [YAMLProblem]
 
     /// Reads every document of a text. Never deeper than `Limits.depth`, whatever it holds.
-    package static func parse(_ bytes: [UInt8]) -> YAMLStream {
+    /// - Parameter file: recorded in the mark of every node.
+    package static func parse(_ bytes: [UInt8], file: String? = nil) -> YAMLStream {
         guard bytes.count <= Limits.bytes else {
             let problem = YAMLProblem(
                 mark: .start,
@@ -20,7 +21,11 @@ package struct YAMLStream: Sendable {
         var builder = TreeBuilder()
         do throws(YAMLProblem) {
             var parser = try EventParser(text)
-            while try builder.take(parser.next()) {}
+            var event: Event
+            repeat {
+                event = try parser.next()
+                event.mark.file = file
+            } while try builder.take(event)
         } catch {
             builder.problems.append(error.advised(by: text))
         }

@@ -8,7 +8,7 @@ struct ManifestFiles {
     struct Entry: Sendable {
         var desired: Desired
         var folder: String
-        /// SHA-256 of its file, in hexadecimal.
+        /// SHA-256 of its file and of the files that it extends, in hexadecimal.
         var digest: String
         /// What the check of its file warned of; for the first cluster of a file.
         var warnings: [String] = []
@@ -28,6 +28,7 @@ struct ManifestFiles {
     init(_ paths: [String], followsLinks: Bool = true, besides other: String? = nil) throws(Failure)
     {
         var claims = Claims()
+        var reported: Set<Problem> = []
         for path in try Self.files(paths)
         where other.map(LocalFile.absolute) != LocalFile.absolute(path) {
             if !followsLinks, let link = LocalFile.link(in: path) {
@@ -46,9 +47,20 @@ struct ManifestFiles {
                         + " \(name)",
                     ending: .usage)
             }
-            let decoded = ManifestDecoder.decode(bytes, file: path, beside: claims)
+            // A repository keeps its encrypted secrets beside its manifests.
+            if paths != [path], SOPSFile(bytes) != nil, !bytes.contains("matriarch/v1".utf8) {
+                continue
+            }
+            let bases = BaseFiles(of: path, bytes, followsLinks: followsLinks)
+            let decoded = ManifestDecoder.decode(
+                bases.own, file: path, beside: claims, bases: bases.read)
             claims = decoded.claims
-            problems += decoded.problems
+            // Each manifest that extends a file finds that file's problems.
+            problems += decoded.problems.filter { problem in
+                var same = problem
+                same.file = RelativePath.normalized(problem.file)
+                return reported.insert(same).inserted
+            }
             let folder = Self.folder(of: path)
             let warnings = decoded.problems.filter { $0.severity == .warning }.map(\.description)
             for desired in decoded.clusters {
@@ -56,7 +68,10 @@ struct ManifestFiles {
                     Entry(
                         desired: desired.resolved(in: folder, readsFiles: followsLinks),
                         folder: folder,
-                        digest: Digest.sha256(bytes).hexadecimal, warnings: warnings, file: path,
+                        digest: Digest.sha256(
+                            Array(([bases.own] + bases.contents).joined(separator: [0]))
+                        )
+                        .hexadecimal, warnings: warnings, file: path,
                         bytes: bytes))
             }
         }
@@ -81,11 +96,12 @@ struct ManifestFiles {
             guard LocalFile.isFile(path), let bytes = try? LocalFile.read(path),
                 bytes.contains("matriarch/v1".utf8)
             else { return [] }
-            return ManifestDecoder.decode(bytes, file: path).clusters
+            return ManifestDecoder.decode(bytes, file: path, bases: BaseFiles(of: path, bytes).read)
+                .clusters
         }
     }
 
-    private static func isManifest(_ name: String) -> Bool {
+    static func isManifest(_ name: String) -> Bool {
         name.hasSuffix(".yaml") || name.hasSuffix(".yml")
     }
 

@@ -32,6 +32,11 @@ struct ManifestOptions: ParsableArguments {
         guard files.errors.isEmpty || skipsInvalid else {
             throw Failure("the manifest has \(plural(files.errors.count, "error"))")
         }
+        guard !files.entries.isEmpty || !files.errors.isEmpty else {
+            throw Failure(
+                "\(manifest.safeForTerminal) declares no cluster. For a base, name a manifest that extends it, or the"
+                    + " directory of such manifests", ending: .usage)
+        }
         if followsLinks {
             let nodes = files.entries.flatMap(\.desired.nodes)
             Console.warn(SSHUser.warnings(aboutKeysOf: nodes))

@@ -7,6 +7,8 @@ struct Repository {
     private let own: String
     /// Shared by all work trees of a repository: branches.
     private let common: String
+    /// The directory that has `.git`.
+    let workTree: String
 
     /// The nearest one at or above a folder.
     init?(around folder: String) {
@@ -14,7 +16,7 @@ struct Repository {
         // As deep as any path may be.
         for _ in 0..<2048 {
             if let found = Self.open("\(place)/.git") {
-                own = found
+                (own, workTree) = (found, place)
                 let shared = Self.line(of: "\(found)/commondir")
                 common = shared.map { $0.hasPrefix("/") ? $0 : "\(found)/\($0)" } ?? found
                 return

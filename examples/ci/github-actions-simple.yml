@@ -9,10 +9,10 @@ name: database
 on:
   pull_request:
     branches: [main]
-    paths: [cluster.yaml]
+    paths: ["**.yaml", "**.yml", "**.sops.*"]
   push:
     branches: [main]
-    paths: [cluster.yaml]
+    paths: ["**.yaml", "**.yml", "**.sops.*"]
   schedule:
     - cron: "17 4 * * 1"
 

@@ -40,10 +40,10 @@ on:
   # have access to the SSH key. Only the manifest is taken from the pull request.
   pull_request_target:
     branches: [main]
-    paths: [cluster.yaml]
+    paths: ["**.yaml", "**.yml", "**.sops.*"]
   push:
     branches: [main]
-    paths: [cluster.yaml]
+    paths: ["**.yaml", "**.yml", "**.sops.*"]
   schedule:
     - cron: "17 * * * *"
 

@@ -31,7 +31,7 @@ plan:
     - if: >-
         $CI_PIPELINE_SOURCE == "merge_request_event"
         && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
-      changes: [cluster.yaml]
+      changes: ["**/*.{yaml,yml}", "**/*.sops.*"]
 
 apply:
   # Set this higher than your longest apply. If an apply is interrupted, the next apply finishes the work.
@@ -44,7 +44,7 @@ apply:
   rules:
     # A scheduled pipeline also runs for the default branch, so the source has to be checked too.
     - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
-      changes: [cluster.yaml]
+      changes: ["**/*.{yaml,yml}", "**/*.sops.*"]
   # Run one apply at a time, and never let a newer pipeline cancel it.
   resource_group: database
   interruptible: false

@@ -30,7 +30,8 @@ package struct Claims: Hashable, Sendable {
 
         /// Where it is, for a message about `file`.
         func place(from file: String) -> String {
-            self.file == file ? "\(mark)" : "\(self.file):\(mark)"
+            let own = mark.file ?? self.file
+            return own == file ? "\(mark)" : "\(own):\(mark)"
         }
     }
 

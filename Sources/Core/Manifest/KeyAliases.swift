@@ -154,9 +154,3 @@ struct AliasResolver {
         return String(word)
     }
 }
-
-extension YAMLNode {
-    fileprivate func with(_ content: Content) -> YAMLNode {
-        YAMLNode(content, mark: mark, tag: tag, size: size, height: height)
-    }
-}

@@ -25,9 +25,11 @@ package enum ManifestDecoder {
     /// - Parameters:
     ///   - claims: of the files that were read before.
     ///   - kinds: the components that a manifest may declare.
+    ///   - bases: reads the files that `extends` names.
     package static func decode(
         _ bytes: [UInt8], file: String, beside claims: Claims = Claims(),
-        components kinds: [any DeclaredPart.Type] = Components.known
+        components kinds: [any DeclaredPart.Type] = Components.known,
+        bases: BaseReader = BaseFile.unavailable
     ) -> Decoded {
         let stream = YAMLStream.parse(bytes)
         var problems = stream.problems.map { Problem(file, $0.mark, $0.found, hint: $0.hint) }
@@ -43,13 +45,34 @@ package enum ManifestDecoder {
                 problems.append(problem)
                 continue
             }
-            let (desired, found) = read(document, kinds, file, &claims)
+            let (desired, found) =
+                Inheritance.applies(to: document)
+                ? read(extending: document, kinds, file, &claims, bases)
+                : read(document, kinds, file, &claims)
             problems += found
-            if !found.contains(where: { $0.severity == .error }) { clusters.append(desired) }
+            if let desired, !found.contains(where: { $0.severity == .error }) {
+                clusters.append(desired)
+            }
         }
         // A file that is no YAML somewhere may have lost any part of any cluster.
         if !stream.problems.isEmpty { clusters = [] }
-        return Decoded(clusters: clusters, problems: sorted(problems), claims: claims)
+        return Decoded(clusters: clusters, problems: sorted(problems, of: file), claims: claims)
+    }
+
+    /// The manifest of one valid cluster of a file, with everything that it inherits, as YAML.
+    package static func mergedText(
+        of cluster: ClusterName, in bytes: [UInt8], file: String, bases: BaseReader
+    ) -> String? {
+        guard let document = document(of: cluster, in: bytes) else { return nil }
+        var inheritance = Inheritance(file: file, kinds: Components.known)
+        guard let merged = inheritance.merged(document, reading: bases) else { return nil }
+        return ManifestTree(merged).text
+    }
+
+    private static func document(of cluster: ClusterName, in bytes: [UInt8]) -> YAMLNode? {
+        YAMLStream.parse(bytes).documents.first {
+            View($0, at: $0.mark)["name"].text == cluster.rawValue
+        }
     }
 
     /// A warning at the line that declares one of a cluster's secrets.
@@ -57,14 +80,13 @@ package enum ManifestDecoder {
         _ text: String, atSecret name: SecretName, of cluster: ClusterName, in bytes: [UInt8],
         file: String
     ) -> Problem {
-        let root = YAMLStream.parse(bytes).documents.map { View($0, at: $0.mark) }
-            .first { $0["name"].text == cluster.rawValue }
+        let root = document(of: cluster, in: bytes).map { View($0, at: $0.mark) }
         let mark = root?["secrets"][name.rawValue].keyMark ?? .start
         return Problem(file, mark, text, severity: .warning)
     }
 
     /// Some clusters have a role for each of their customers.
-    private static func excess(of document: YAMLNode, in file: String) -> Problem? {
+    static func excess(of document: YAMLNode, in file: String) -> Problem? {
         let root = View(document, at: document.mark)
         let logins = root["postgres"]["roles"].size + root["secrets"].size
         let limits = [
@@ -78,17 +100,45 @@ package enum ManifestDecoder {
         }
     }
 
+    /// A base declares no cluster, and is checked only as far as it goes.
+    private static func read(
+        extending document: YAMLNode, _ kinds: [any DeclaredPart.Type], _ file: String,
+        _ claims: inout Claims, _ bases: BaseReader
+    ) -> (Desired?, [Problem]) {
+        var inheritance = Inheritance(file: file, kinds: kinds)
+        guard let merged = inheritance.merged(document, reading: bases), !merged.isBase else {
+            return (nil, inheritance.problems)
+        }
+        if let problem = excess(of: merged, in: file) { return (nil, [problem]) }
+        let (desired, own) = read(merged, kinds, file, &claims)
+        // An extended cluster holds its name and its ports, even if its manifest is not among the files that are read.
+        let conflicts = inheritance.clusters.flatMap { ancestor in
+            var held = Claims()
+            _ = read(ancestor, kinds, file, &held)
+            return read(merged, kinds, file, &held).1
+        }
+        let reported = Set(inheritance.problems.filter { $0.severity == .error }.map(\.place))
+        let found = (own + conflicts).filter { !reported.contains($0.place) }.map { problem in
+            var problem = problem
+            if problem.file != file {
+                problem.found += " (as inherited by \(file.safeForTerminal))"
+            }
+            return problem
+        }
+        return (desired, inheritance.problems + found)
+    }
+
     private static func read(
         _ document: YAMLNode, _ kinds: [any DeclaredPart.Type], _ file: String,
         _ claims: inout Claims
-    ) -> (Desired, [Problem]) {
+    ) -> (Desired?, [Problem]) {
         let shape = Shape.object(ManifestShape.root(kinds))
         var aliases = AliasResolver()
         let root = View(aliases.resolve(document, shape), at: document.mark)
         let desired = Builder(root: root, kinds: kinds).desired()
         // Every other message about a document of another kind would miss the point.
         if let kind = root["kind"].text, kind != "Cluster",
-            Suggestion.nearest(to: kind, in: ["Cluster"]) == nil
+            Suggestion.nearest(to: kind, in: ["Cluster", Inheritance.baseKind]) == nil
         {
             let mark = root["kind"].mark
             let hint =
@@ -116,11 +166,14 @@ package enum ManifestDecoder {
         "a manifest begins with apiVersion: matriarch/v1 and kind:"
         + " Cluster"
 
-    private static func sorted(_ problems: [Problem]) -> [Problem] {
+    private static func sorted(_ problems: [Problem], of file: String) -> [Problem] {
         // By place; what was found first comes first where places are equal.
         var seen: Set<Problem> = []
         let ordered = problems.filter { seen.insert($0).inserted }
-            .sorted { ($0.line, $0.column) < ($1.line, $1.column) }
+            .sorted {
+                ($0.file == file ? "" : $0.file, $0.line, $0.column)
+                    < ($1.file == file ? "" : $1.file, $1.line, $1.column)
+            }
         guard let next = ordered.dropFirst(mostProblems).first else { return ordered }
         let rest = Problem(
             file: next.file, line: next.line, column: next.column,

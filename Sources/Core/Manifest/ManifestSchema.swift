@@ -5,7 +5,16 @@ package enum ManifestSchema {
     /// that lead nowhere, is not in it.
     package static var text: String {
         var definitions: Fields = [:]
-        var root = object(ManifestShape.root(Components.known), &definitions)
+        let shape = ManifestShape.root(Components.known)
+        var root = object(shape, &definitions)
+        root["required"] = .strings(Inheritance.keysOfEveryFile)
+        let isBase: JSONValue = .object([
+            "properties": .object(["kind": .object(["enum": .strings([Inheritance.baseKind])])])
+        ])
+        root["if"] = .object([
+            "anyOf": .array([.object(["required": .strings([Inheritance.key])]), isBase])
+        ])
+        root["else"] = requirements(of: .object(shape))
         root["$schema"] = .string("http://json-schema.org/draft-07/schema#")
         root["title"] = .string("Matriarch cluster manifest, matriarch/v1")
         root["definitions"] = .fields(definitions)
@@ -27,19 +36,51 @@ package enum ManifestSchema {
             described["description"] = .string("Alias of \(key.name). \(key.summary)")
             properties[alias.old] = .fields(described)
         }
-        let required = shape.keys.filter { $0.isRequired && $0.alias == nil }.map(\.name)
-        let aliases = shape.keys.compactMap(\.aliasRule)
-        let choices = shape.exactlyOne.map { JSONValue.object(["required": .strings([$0])]) }
+        let aliases = shape.keys.compactMap(\.alias).map { alias in
+            JSONValue.object(["not": .object(["required": .strings([alias.new, alias.old])])])
+        }
         return [
             "type": .string("object"), "properties": .fields(properties),
-            "required": required.isEmpty ? nil : .strings(required),
             "patternProperties": shape.allowsExtensions ? .object(["^x-": .bool(true)]) : nil,
-            "oneOf": choices.isEmpty ? nil : .array(choices),
             "allOf": aliases.isEmpty ? nil : .array(aliases),
             "not": shape.atMostOne.isEmpty
                 ? nil : .object(["required": .strings(shape.atMostOne)]),
             "additionalProperties": .bool(false),
         ]
+    }
+
+    /// The keys that a complete manifest has to have. A base, and a manifest that extends another one, may lack them.
+    private static func requirements(of shape: Shape) -> JSONValue? {
+        func oneOf(_ names: [String]) -> JSONValue {
+            .object(["oneOf": .array(names.map { .object(["required": .strings([$0])]) })])
+        }
+        let fields: Fields
+        switch shape {
+        case .shared(_, let inner): return requirements(of: inner)
+        case .choice(let shapes): return shapes.lazy.compactMap(requirements).first
+        case .list(let items, _): fields = ["items": requirements(of: items)]
+        case .map(_, let values, _): fields = ["additionalProperties": requirements(of: values)]
+        case .object(let object):
+            var properties: [String: JSONValue] = [:]
+            for key in object.keys {
+                let inner = requirements(of: key.shape)
+                for name in [key.name, key.alias?.old].compactMap(\.self) {
+                    properties[name] = inner
+                }
+            }
+            let required = object.keys.filter(\.isRequired)
+            let names = required.filter { $0.alias == nil }.map(\.name)
+            let choices =
+                (required.compactMap(\.alias).map { [$0.new, $0.old] } + [object.exactlyOne])
+                .filter { !$0.isEmpty }
+            fields = [
+                "properties": properties.isEmpty ? nil : .object(properties),
+                "required": names.isEmpty ? nil : .strings(names),
+                "allOf": choices.isEmpty ? nil : .array(choices.map(oneOf)),
+            ]
+        default: return nil
+        }
+        return fields.values.allSatisfy { $0 == nil } ? nil : .fields(fields)
     }
 
     private static func schema(_ shape: Shape, _ definitions: inout Fields) -> Fields {
@@ -84,14 +125,6 @@ package enum ManifestSchema {
 }
 
 extension Key {
-    /// Excludes the use of both names. A required key needs one of them.
-    fileprivate var aliasRule: JSONValue? {
-        guard let alias else { return nil }
-        let names = [name, alias.old]
-        guard isRequired else { return .object(["not": .object(["required": .strings(names)])]) }
-        return .object(["oneOf": .array(names.map { .object(["required": .strings([$0])]) })])
-    }
-
     /// What its summary names as the default, where that is a value and not a description of one.
     fileprivate var defaultValue: JSONValue? {
         guard let start = summary.firstRange(of: "Default: ")?.upperBound else { return nil }

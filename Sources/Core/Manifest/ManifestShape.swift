@@ -8,8 +8,13 @@ enum ManifestShape {
                     "apiVersion", .words(["matriarch/v1"]), isRequired: true,
                     "The version of the manifest format."),
                 Key(
-                    "kind", .words(["Cluster"]), isRequired: true,
-                    "The kind of resource that this document declares."),
+                    "kind", .words(["Cluster", Inheritance.baseKind]), isRequired: true,
+                    "What this document declares: a cluster, or settings for the clusters that extend it."
+                ),
+                Key(
+                    Inheritance.key, .text(.localPath),
+                    "A base or another cluster's manifest in the same repository, whose keys this manifest inherits."
+                ),
                 Key(
                     "name", .name, isRequired: true,
                     "The name of the cluster, which is also its Patroni scope."),
@@ -24,8 +29,8 @@ enum ManifestShape {
                     "One host name for all servers that accept clients. It is added to the certificates and used in connection strings. You create the DNS records."
                 ),
                 Key(
-                    "secretsFile", .text(.word),
-                    "A file of NAME=value lines, relative to the manifest. It provides the variables of env secrets that are not set in the environment."
+                    "secretsFile", .text(.localPath),
+                    "A file of NAME=value lines or a SOPS file, relative to the manifest. It provides the variables of env secrets that are not set in the environment."
                 ),
                 Key(
                     "secrets", .map(keys: .secretName, values: .object(secret), atLeast: 0),
@@ -81,10 +86,11 @@ enum ManifestShape {
         Key("user", .text(.userName), "The user to log in as."),
         Key("port", .port, "The port of the SSH server."),
         Key(
-            "identity", .choice([.text(.word), .list(of: .text(.word), atLeast: 1)]),
+            "identity", .choice([.text(.localPath), .list(of: .text(.localPath), atLeast: 1)]),
             "One or more SSH private key files. Relative paths start at the manifest's directory."),
         Key(
-            "knownHosts", .text(.word), "The known_hosts file that host keys are verified against."),
+            "knownHosts", .text(.localPath),
+            "The known_hosts file that host keys are verified against."),
         Key("fingerprint", .text(.fingerprint), "The fingerprint of the only host key to accept."),
         Key("jump", .text(.jump), "Jump hosts, in the format of ssh's ProxyJump."),
         Key(
@@ -99,7 +105,9 @@ enum ManifestShape {
             Key(
                 "env", .text(.secretVariable),
                 "The variable that holds the value, in the environment or in secretsFile."),
-            Key("file", .text(.word), "The file that holds the value, relative to the manifest."),
+            Key(
+                "file", .text(.localPath),
+                "The file that holds the value, relative to the manifest."),
             Key(
                 "command", .list(of: .text(.argument), atLeast: 1),
                 "A command that prints the value. It runs without a shell."),

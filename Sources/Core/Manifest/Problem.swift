@@ -35,7 +35,7 @@ extension Problem {
         expected: String? = nil, hint: String? = nil
     ) {
         self.init(
-            file: file, line: mark.line, column: mark.column, severity: severity,
+            file: mark.file ?? file, line: mark.line, column: mark.column, severity: severity,
             found: found.safeForTerminal, expected: expected?.safeForTerminal,
             hint: hint?.safeForTerminal)
     }

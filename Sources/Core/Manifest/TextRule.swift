@@ -9,6 +9,8 @@ struct TextRule: Sendable {
     var isMultiline = false
     /// A text that does not fit may be shown: it is no secret in the wrong place.
     var isShown = true
+    /// The text names a file of this machine, relative to the file in which it is written.
+    var isLocalPath = false
     var accepts: @Sendable (String) -> Bool = { _ in true }
     /// Says more of a text that was not accepted.
     var hint: @Sendable (String) -> String? = { _ in nil }
@@ -156,6 +158,10 @@ extension TextRule {
     static let word = TextRule(
         expectation: "a non-empty single-line string", pattern: "^.+$",
         accepts: { !$0.isEmpty })
+
+    static let localPath = TextRule(
+        expectation: word.expectation, pattern: word.pattern, isLocalPath: true,
+        accepts: word.accepts)
 
     /// An argument of a command, which may be a whole script.
     static let argument = TextRule(expectation: "a string", isMultiline: true)

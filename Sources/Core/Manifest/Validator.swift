@@ -3,6 +3,8 @@ import LibYAML
 /// Holds a tree against its shape and reports everything that does not fit.
 struct Validator {
     let file: String
+    /// The document is merged with others, which may have the keys that it lacks.
+    var isPartial = false
     private(set) var problems: [Problem] = []
 
     /// `place` is where to point when something of it is missing: its key.
@@ -39,7 +41,7 @@ struct Validator {
                 check(item, inner, path: "\(path)[\(index)]", place: item.mark)
             }
         case (.map(let rule, let inner, let least), .mapping(let entries)):
-            if entries.count < least {
+            if entries.count < least, !isPartial {
                 add(place, "\(path.named) is empty", expected: "at least one entry")
             }
             for entry in entries {
@@ -60,7 +62,9 @@ struct Validator {
         guard let tag = node.tag, tag != "tag:yaml.org,2002:str" else { return false }
         add(
             node.mark, "\(path.named) has a YAML tag, which is not supported",
-            hint: "write a value that begins with ! in quotes")
+            hint: MergeTag(rawValue: tag) == nil
+                ? "write a value that begins with ! in quotes"
+                : "\(tag) applies only to the value of a key, in a manifest that has extends")
         return true
     }
 
@@ -101,13 +105,16 @@ struct Validator {
         // A key that is there but misspelt is one mistake, not two.
         let missing = object.keys.filter {
             $0.isRequired && !present.contains($0.name) && !meant.contains($0.name)
+                && (!isPartial || path.isEmpty && Inheritance.keysOfEveryFile.contains($0.name))
         }
         for key in missing {
             add(
                 place, "\(path.appending(key.name)) is missing", expected: key.shape.expectation)
         }
         let chosen = object.exactlyOne.filter(present.contains)
-        if !object.exactlyOne.isEmpty, chosen.isEmpty, meant.isDisjoint(with: object.exactlyOne) {
+        if !object.exactlyOne.isEmpty, !isPartial, chosen.isEmpty,
+            meant.isDisjoint(with: object.exactlyOne)
+        {
             let choices = object.exactlyOne.joined(separator: ", ")
             add(
                 place, "\(path.named) sets none of the keys \(choices)",

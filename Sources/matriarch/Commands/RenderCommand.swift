@@ -10,10 +10,14 @@ struct RenderCommand: ParsableCommand {
             (sensitive). Members that are not pinned to a server are placed as they would be on \
             empty servers. With --observed, they stay where they were observed.
 
+            With --merged, prints the manifest itself, with everything that it inherits through \
+            extends.
+
             Examples:
 
               matriarch render cluster.yaml
               matriarch render cluster.yaml --node db-1 --observed seen.json
+              matriarch render staging.yaml --merged
             """)
 
     @OptionGroup var manifest: ManifestOptions
@@ -30,7 +34,21 @@ struct RenderCommand: ParsableCommand {
         completion: .file(extensions: ["json"]))
     var observed: String?
 
+    @Flag(
+        help: "Print the manifest with everything that it inherits, instead of the servers' files.")
+    var merged = false
+
+    func validate() throws {
+        guard !merged || node == nil && observed == nil else {
+            throw ValidationError("--merged cannot be used with --node or --observed")
+        }
+    }
+
     func run() throws {
+        if merged {
+            return Console.write(
+                try manifest.clusters().map(\.mergedText).joined(separator: "---\n"))
+        }
         let desired = try manifest.onlyCluster().desired
         let nodes = desired.nodes.map(\.name)
         if let node, !nodes.contains(NodeName(node)) {
@@ -69,5 +87,13 @@ struct RenderCommand: ParsableCommand {
         let names = Set(desired.secrets.keys).union(Secrets.made(for: desired))
             .union([postgres.superuserSecret, postgres.replicationSecret])
         return Secrets(Dictionary(uniqueKeysWithValues: names.map { ($0, Secret("(sensitive)")) }))
+    }
+}
+
+extension ManifestFiles.Entry {
+    fileprivate var mergedText: String {
+        let bases = BaseFiles(of: file, bytes)
+        return ManifestDecoder.mergedText(
+            of: desired.name, in: bases.own, file: file, bases: bases.read) ?? ""
     }
 }

@@ -46,6 +46,9 @@ struct SchemaValidator {
         case "anyOf": return try wanted.array?.contains { try accepts(value, $0) } ?? false
         case "allOf": return try wanted.array?.allSatisfy { try accepts(value, $0) } ?? false
         case "oneOf": return try wanted.array?.count { try accepts(value, $0) } == 1
+        case "if": return true
+        case "else":
+            return try accepts(value, schema["if"] ?? .bool(true)) || accepts(value, wanted)
         case "not": return try !accepts(value, wanted)
         case "required":
             guard let fields = value.object else { return true }

@@ -12,7 +12,7 @@ extension Backups {
         Key("region", .text(.word), default: Store.region, "The region of the bucket."),
         Key("prefix", .text(.storePath), "A prefix (directory) within the bucket. Default: none."),
         Key(
-            "caFile", .text(.word),
+            "caFile", .text(.localPath),
             "A PEM file with the CA that signed the object storage's certificate, relative"
                 + " to the manifest."
         ),

@@ -58,7 +58,7 @@ package struct TLS: DeclaredPart {
             .object(
                 ObjectShape(keys: [
                     Key(
-                        "file", .text(.word), isRequired: true,
+                        "file", .text(.localPath), isRequired: true,
                         "The path of the file, relative to the manifest.")
                 ])), isRequired: true,
             "The CA's certificate in PEM format, followed by its chain up to the root."),
