@@ -96,6 +96,7 @@ package struct Policy: Sendable {
     private(set) var usual = Terms()
     private(set) var clusters: [ClusterName: Terms] = [:]
     private(set) var scopes: [ClusterName: Scope] = [:]
+    package private(set) var promotions: [ClusterName: Promotion] = [:]
 
     package init() {}
 
@@ -105,7 +106,9 @@ package struct Policy: Sendable {
     /// Why only repairs are applied when these are all clusters that have a manifest; `nil`: every entry under
     /// `clusters` has one. An entry without one may be a freeze under a misspelled name.
     package func unmatchedEntries(among known: Set<ClusterName>) -> String? {
-        let names = Set(clusters.keys).subtracting(known).sorted().map(\.rawValue)
+        let names = Set(clusters.keys).union(promotions.values.map(\.predecessor)).subtracting(
+            known
+        ).sorted().map(\.rawValue)
         guard !names.isEmpty else { return nil }
         return
             "the policy has settings for \(names.abridged), but no manifest declares such a cluster."
@@ -152,7 +155,27 @@ extension Policy {
         for (name, view) in root["clusters"].entries {
             clusters[ClusterName(name)] = Self.terms(view, over: usual)
             if view["scope"].isPresent { scopes[ClusterName(name)] = Scope(view["scope"]) }
+            promotions[ClusterName(name)] = Promotion(view)
+            if view["soak"].isPresent, !view["after"].isPresent {
+                problems.append(
+                    Problem(
+                        file, view["soak"].keyMark,
+                        "clusters.\(name).soak has no effect without after"))
+            }
         }
+        for (name, view) in root["clusters"].entries where waitsForItself(ClusterName(name)) {
+            problems.append(
+                Problem(
+                    file, view["after"].mark, "clusters.\(name).after makes \(name) wait for itself"
+                ))
+        }
+        guard problems.isEmpty else { throw Problems(all: Array(problems.prefix(20))) }
+    }
+
+    private func waitsForItself(_ cluster: ClusterName) -> Bool {
+        sequence(first: cluster) { promotions[$0]?.predecessor }.dropFirst().prefix(
+            promotions.count
+        ).contains(cluster)
     }
 
     private static func terms(_ view: View, over usual: Terms) -> Terms {
@@ -182,7 +205,8 @@ extension Policy {
             Key(
                 "clusters",
                 .map(
-                    keys: .name, values: .object(ObjectShape(keys: termKeys + [Scope.key])),
+                    keys: .name,
+                    values: .object(ObjectShape(keys: termKeys + [Scope.key] + Promotion.keys)),
                     atLeast: 0)),
         ] + termKeys)
 
@@ -229,6 +253,11 @@ extension Policy {
             "  \(answer): " + steps.map(\.id.rawValue).joined(separator: ", ")
         }
         if let restriction = terms.restriction { lines.append(restriction) }
+        if let first = promotions[plan.cluster] {
+            lines.append(
+                "Steps other than repairs also wait until \(first.predecessor) has applied the same commit and has been healthy for \(first.soak.text)."
+            )
+        }
         if groups.keys.contains(where: { $0.holds("window") }), !terms.windows.words.isEmpty {
             lines.append("Maintenance windows (\(timeZone)): \(terms.windows.words)")
             if let local { lines.append(terms.windows.nextOpeningText(from: local)) }

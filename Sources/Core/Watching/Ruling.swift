@@ -1,7 +1,7 @@
 /// What `watch` does about one plan at one moment. It is decided here, and nowhere else.
 struct Ruling: Sendable {
     enum State: String, CaseIterable, Sendable {
-        case matches, differs, blocked, approval, window, busy, applying, failed, unknown
+        case matches, differs, blocked, approval, window, held, busy, applying, failed, unknown
     }
 
     var state: State
@@ -37,6 +37,8 @@ struct Hearing {
     let isOpen: Bool
     /// A moment on a clock in the policy's time zone.
     let local: (Int64) -> Int64
+    /// Why changes wait for the cluster that the policy puts first, as a clause.
+    var hold: String?
     /// Another plan for what was seen.
     let replanned: (Goal, PlanOptions) -> Look?
 
@@ -114,6 +116,8 @@ struct Hearing {
         let ruling: Ruling
         if let handicap = order.handicap {
             ruling = Ruling(state: .differs, sentence: "\(subject) not applied. \(handicap)")
+        } else if let hold, plan.steps.contains(where: { Policy.Kind.all(of: $0) != [.repair] }) {
+            ruling = Ruling(state: .held, sentence: "\(subject) held, because \(hold).")
         } else if isAsking, grant == nil {
             let cause = doubt.map { ", because \($0.text)" } ?? ""
             ruling = Ruling(
@@ -136,7 +140,8 @@ struct Hearing {
         }
         guard doubt?.holdsRepairs != true else { return ruling }
         // A plan that is to be approved stays whole: what is left of it would have another id.
-        return addingAllowedPart(to: ruling, onlyRepairs: isAsking || order.handicap != nil)
+        return addingAllowedPart(
+            to: ruling, onlyRepairs: isAsking || order.handicap != nil || hold != nil)
     }
 
     /// Adds the steps that the policy lets run now, although the whole plan has to wait.

@@ -9,6 +9,8 @@ extension Watcher {
         package var approvals: [Approval]?
         /// Why no more than repairs can be applied, as a sentence.
         package var handicap: String?
+        /// Identifies the commit and all manifests that were read with this one.
+        package var revision = ""
 
         package init(
             _ policy: Policy, manifest: String, approvals: [Approval]?,
@@ -33,11 +35,13 @@ extension Watcher {
         var approvals: ApprovalLedger?
         /// The doubt after a person's apply, until another apply or an approval ends it.
         var doubt: Hearing.Doubt?
+        /// Since when every round has found the cluster healthy and as this manifest declares it.
+        var calmSince: Int64?
 
         /// Records what has changed in the repository since the last round.
         mutating func update(from order: Order, for cluster: ClusterName, at now: Int64) {
             let isEdited = ![nil, order.manifest].contains(manifest)
-            if isEdited { editedAt = now }
+            if isEdited { (editedAt, calmSince) = (now, nil) }
             if isEdited, doubt?.holdsRepairs == false { doubt = nil }
             manifest = order.manifest
             var ledger = approvals ?? ApprovalLedger()

@@ -19,6 +19,9 @@ package protocol WatchedWorld: Sendable {
     /// Whether there is room for one more apply.
     func takeTurn() async -> Bool
 
+    /// What this controller last saw of another cluster.
+    func evidence(about cluster: ClusterName) -> Promotion.Evidence?
+
     func log(_ line: String)
     /// - Returns: whether it was heard.
     func notify(_ news: JSONValue) async -> Bool
@@ -27,6 +30,7 @@ package protocol WatchedWorld: Sendable {
 
 extension WatchedWorld {
     package var renewalSession: PlanningSession? { session }
+    package func evidence(about _: ClusterName) -> Promotion.Evidence? { nil }
 
     /// Nothing begins in the last minutes of a window.
     func staysOpen(_ windows: Windows) -> Bool {

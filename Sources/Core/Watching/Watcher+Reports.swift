@@ -8,6 +8,7 @@ extension Watcher {
         state.withLock {
             $0.sight.show(look, ruling, manifest: order.manifest, other: other, at: world.now)
         }
+        recordEvidence(for: order, in: world)
     }
 
     /// In the first round, and again when the policy changes.

@@ -21,6 +21,7 @@ package final class Watcher: Sendable {
         var apply: WatchedApply?
         var isStopping = false
         var digests = RecentDigests()
+        var evidence: Promotion.Evidence?
     }
 
     let state: Mutex<State>
@@ -127,6 +128,7 @@ package final class Watcher: Sendable {
         } catch {
             let reason = error.lines(about: sight.cluster).joined(separator: " ")
             state.withLock { $0.sight.fail(reason, at: world.now) }
+            recordEvidence(for: order, in: world)
             await renewWithoutPlan(terms, world)
             await tell(in: world, isSilent: false)
             return false
@@ -217,7 +219,13 @@ package final class Watcher: Sendable {
         let hearing = Hearing(
             look: look, order: order, notes: notes, applies: applies, now: world.now,
             isOpen: world.staysOpen(order.policy.terms(of: session.desired).windows),
-            local: world.local
+            local: world.local,
+            hold: order.policy.promotions[session.desired.name].flatMap {
+                $0.hold(
+                    world.evidence(about: $0.predecessor), revision: order.revision,
+                    every: order.policy.every,
+                    now: world.now)
+            }
         ) { try? session.aiming(at: $0, options: $1).plan(for: look) }
         let ruling = hearing.ruling
         note(in: world) { notes in

@@ -39,6 +39,11 @@ final class WatchLoop: Sendable {
 
         var problems: [String] { source.problems + secretProblems.values.sorted() }
 
+        func awaitsPredecessor(_ cluster: ClusterName) -> Bool {
+            guard let first = source.policy.promotions[cluster]?.predecessor else { return false }
+            return visited.contains(first) || waiting.contains(first)
+        }
+
         /// When a look counts as slow: sooner where all would not begin within four minutes otherwise.
         var quickLook: Duration {
             min(.milliseconds(1500), .seconds(240 * mostQuickLooks) / max(1, watchers.count))
@@ -67,7 +72,7 @@ final class WatchLoop: Sendable {
             group.addTask { for await _ in interrupts { self.stop() } }
             if !once { group.addTask { await self.readAgainAndAgain() } }
             for await _ in wakes {
-                for (cluster, watcher) in next() {
+                for (cluster, watcher) in next(once: once) {
                     group.addTask { await self.visit(cluster, watcher) }
                 }
                 // A proof goes on without us, and its result is in the store.
@@ -158,14 +163,17 @@ final class WatchLoop: Sendable {
         await tellProblems()
     }
 
-    private func next() -> [(WatchSource.Cluster, Watcher)] {
+    /// - Parameter once: there is no later round, so a cluster waits for the round of the one that goes before it.
+    private func next(once: Bool) -> [(WatchSource.Cluster, Watcher)] {
         state.withLock { state in
             var next: [(WatchSource.Cluster, Watcher)] = []
-            while !state.isStopping, !state.waiting.isEmpty,
-                state.quick.count < Self.mostQuickLooks,
-                state.visited.subtracting(state.acting).count < Self.mostLooks
+            while !state.isStopping, state.quick.count < Self.mostQuickLooks,
+                state.visited.subtracting(state.acting).count < Self.mostLooks,
+                let index = state.waiting.firstIndex(where: {
+                    !once || !state.awaitsPredecessor($0)
+                })
             {
-                let name = state.waiting.removeFirst()
+                let name = state.waiting.remove(at: index)
                 guard let cluster = state.source.clusters[name], let watcher = state.watchers[name]
                 else { continue }
                 state.visited.insert(name)
@@ -239,6 +247,10 @@ final class WatchLoop: Sendable {
             }
             return hasRoom
         }
+    }
+
+    func evidence(about cluster: ClusterName) -> Promotion.Evidence? {
+        state.withLock { $0.watchers[cluster] }?.evidence
     }
 
     func log(_ line: String) { Console.write("\(Moment.now) \(line.safeForTerminal)\n") }

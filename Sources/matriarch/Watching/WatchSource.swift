@@ -108,10 +108,15 @@ struct WatchSource: Sendable {
                 handicap ?? "The manifest cannot be read, so its last valid version is used."
             clusters[name]?.order.policy = rules ?? policy
         }
+        let commit = Repository(
+            around: LocalFile.isFolder(path) ? path : ManifestFiles.folder(of: path))?.commit
+        let revision = Digest.sha256(((commit ?? "") + entries.map(\.digest).joined()).utf8)
+            .hexadecimal
         for entry in entries {
-            let order = Watcher.Order(
+            var order = Watcher.Order(
                 rules ?? policy, manifest: entry.digest,
                 approvals: approvals, handicap: handicap)
+            order.revision = revision
             clusters[entry.desired.name] = Cluster(entry: entry, order: order)
         }
     }

@@ -101,6 +101,9 @@ struct WatchedServers: WatchedWorld {
     }
 
     func takeTurn() -> Bool { loop.takeTurn(entry.desired.name) }
+    func evidence(about cluster: ClusterName) -> Promotion.Evidence? {
+        loop.evidence(about: cluster)
+    }
     func log(_ line: String) { loop.log(line) }
     func notify(_ news: JSONValue) async -> Bool { await loop.notify(news) }
 

@@ -14,6 +14,7 @@ struct WatchedCase {
     var applies: [ApplyHistory.Entry] = []
     var notes = Watcher.Notes(editedAt: now - 9000)
     var handicap: String?
+    var hold: String?
     var manifest = "m"
 
     /// A change that recreates every member is pending.
@@ -36,7 +37,7 @@ struct WatchedCase {
             handicap: handicap)
         return Hearing(
             look: try look(), order: order, notes: notes, applies: applies, now: Self.now,
-            isOpen: isOpen, local: { $0 }
+            isOpen: isOpen, local: { $0 }, hold: hold
         ) { try? look($0, $1) }.ruling
     }
 
