@@ -8,7 +8,10 @@
 # Durations are written as 500ms, 30s, 10m, 1h30m, 1d or 2w.
 
 apiVersion: matriarch/v1
-kind: Cluster
+kind: Cluster                 # or Base, for settings that several clusters extend
+
+# Optional. A base or another cluster's manifest, whose keys this manifest inherits. See docs/environments.md.
+# extends: base.yaml
 
 # The name of the cluster, which is also its Patroni scope. It cannot be changed later.
 name: orders
@@ -64,7 +67,8 @@ nodes:
 
 # Optional. A file of NAME=value lines, relative to this file. It provides the variables of `env` secrets that
 # are not set in the environment. `matriarch secrets` adds missing values to it. Back it up, and do not commit
-# it (see docs/secrets.md). By default, variables are read only from the environment.
+# it unless SOPS has encrypted it, as with the name orders.sops.yaml (see docs/secrets.md). By default,
+# variables are read only from the environment.
 secretsFile: orders.secrets.env
 
 # The source of each secret: an environment variable, a file, or the output of a command.
@@ -353,6 +357,12 @@ monitoring:
     retentionDays: 15                 # optional; the samples never take more than 5% of the disk
     alertmanagers: ["http://10.0.9.5:9093"]     # optional; without one, the alerts reach nobody
     resources: { memory: 1GiB }       # optional
+
+# Optional, and only for a disposable copy of another cluster. It says what `matriarch restore --as` removes from
+# the data before anybody can log in. See docs/environments.md.
+# clone:
+#   empty: [sessions, audit.log]          # optional; tables that lose their rows
+#   mask: mask.sql                        # optional; an SQL script, relative to this file
 
 # Optional, and only needed while `matriarch migrate` moves an existing database into this cluster. See
 # docs/migrate.md.

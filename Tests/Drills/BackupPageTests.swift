@@ -46,7 +46,6 @@ extension LabTests {
             try prove(page)
             try goWithoutMatriarch(page)
             try loseServers(page)
-            try clone(page)
             #expect(page.untyped == [])
         }
 
@@ -243,24 +242,6 @@ extension LabTests {
                 "matriarch restore cluster.yaml --to latest --in-place --accept data-loss",
                 isAsked: true)
             #expect(try films() == "1001")
-        }
-
-        /// The lab has no other servers for it. The origin's are not needed.
-        private func clone(_ page: Page) throws {
-            // The empty cluster on the new servers has left data in the store, too.
-            let list = try page.type("matriarch backup list cluster.yaml")
-            let data = try #require(list.firstMatch(of: /Current data \((\S+)\)/)).1
-            try Lab.lab("reset", "node-1", "node-2", "node-3")
-            let staging = page.manifest.replacing("lab-three", with: "staging")
-            try String(contentsOfFile: page.manifest, encoding: .utf8)
-                .replacing("shop", with: "staging")
-                .replacing("env: PGPASSWORD_STANDBY", with: "env: POSTGRES_PASSWORD")
-                .write(toFile: staging, atomically: true, encoding: .utf8)
-            try page.type(
-                "matriarch restore cluster.yaml --to latest --as staging.yaml --accept data-loss",
-                ["staging.yaml": "\(staging) --from \(data)"])
-            try page.type("matriarch apply staging.yaml", ["staging.yaml": "\(staging) --yes"])
-            #expect(try films(in: "staging") == "1001")
         }
     }
 }

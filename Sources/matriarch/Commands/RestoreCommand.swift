@@ -12,8 +12,8 @@ struct RestoreCommand: AsyncParsableCommand {
             By default, the data is restored into a separate copy, and the cluster keeps running \
             unchanged. The copy listens on its own port and does not archive WAL. With --table, a \
             single table is restored into a separate schema of the running database. With --as \
-            and the manifest of another cluster, that cluster receives the data and keeps its own \
-            names and passwords.
+            and the manifest of another cluster, that cluster receives the data, masked as its \
+            clone block says, and its manifest is applied. It keeps its own names and passwords.
 
             With --in-place, the cluster itself is restored, and it is unavailable in the \
             meantime. This requires --accept data-loss. The previous data is kept both in object \
@@ -166,8 +166,10 @@ struct RestoreCommand: AsyncParsableCommand {
             ? try await BackupCommand.withBackups(operation.manifest)
             : try operation.manifest.onlyCluster()
         let desired = entry.desired
-        if isClone { return try await clone(desired) }
-        if inPlace || undo && from != nil { return try await restoreInPlace(operation) }
+        if isClone { return try await clone(entry) }
+        if inPlace || undo && from != nil {
+            return try await operation.run(RestoreProcedure(request()), in: entry)
+        }
         try await operation.run(in: entry) { runner in
             if undo { return try await UndoRestore().run(by: runner) }
             if forget { return try await ForgetOldData().run(by: runner) }
@@ -189,25 +191,10 @@ struct RestoreCommand: AsyncParsableCommand {
     var target: RecoveryTarget { to.map(RecoveryTarget.init(argument:)) ?? .latest }
     var backupSource: BackupSource { from.map(BackupSource.lineage) ?? .current }
 
-    private func restoreInPlace(_ operation: OperationOptions, from origin: CloneOrigin? = nil)
-        async throws
-    {
-        let request = RestoreProcedure.Request(
+    func request(from origin: CloneOrigin? = nil) -> RestoreProcedure.Request {
+        RestoreProcedure.Request(
             to: target, from: from.map { .lineage($0) } ?? .automatic,
             backup: backup, origin: origin,
             accepted: operation.consent.accepted, isDryRun: operation.isDryRun)
-        try await operation.run(RestoreProcedure(request), in: try operation.manifest.onlyCluster())
-    }
-
-    /// Restores into the cluster of the manifest that `--as` names. The origin's servers are not contacted.
-    private func clone(_ original: Desired) async throws {
-        var operation = operation
-        (operation.manifest.named, operation.manifest.cluster) = (name, nil)
-        let desired = try operation.manifest.onlyCluster().desired
-        let origin = try await about(desired.name) { try CloneOrigin(original, for: desired) }
-        try await restoreInPlace(operation, from: origin)
-        guard !operation.isDryRun else { return }
-        Console.write(
-            "To apply the manifest of the clone, run: matriarch apply \(name.safeForTerminal)\n")
     }
 }

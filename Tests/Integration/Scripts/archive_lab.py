@@ -187,10 +187,10 @@ class Member:
         return {"PATH": f"{self.folder}/bin:{self.folder.parent}/bin:/usr/bin:/bin",
                 "PGDATA": str(self.data), "PGCTLTIMEOUT": str(PATIENCE)}
 
-    def start(self, *words, shell="sh", folder=None, **environment):
+    def start(self, *words, shell="sh", folder=None, stdin=subprocess.DEVNULL, **environment):
         process = subprocess.Popen(
             [shell, self.folder / "backups/archive", *words], **OWNER, cwd=folder or self.folder,
-            env={**self.environment(), **environment}, stdin=subprocess.DEVNULL,
+            env={**self.environment(), **environment}, stdin=stdin,
             stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         Member.running.append(process)
         return process

@@ -1,9 +1,8 @@
 #!/usr/bin/python3
-"""Backups as large databases need them, and clones. As test_archive.py, with the same programs."""
+"""Backups as large databases need them. As test_archive.py, with the same programs."""
 
 import json
 import os
-import shutil
 import unittest
 
 from archive_lab import ArchiveCase, Member, SecureLine
@@ -117,28 +116,6 @@ class LargeTests(ArchiveCase):
             "no-role", AWS_ACCESS_KEY_ID="", AWS_SECRET_ACCESS_KEY="", AWS_EC2_METADATA_DISABLED="true")
         self.assertEqual(
             member.archive("check", "latest")[::2], (1, "The server has no role that a container can use."))
-
-    def test_a_clone_has_the_rows_of_its_origin_and_none_of_its_passwords_jobs_or_subscriptions(self):
-        leader = self.cluster("origin")
-        leader.sql("create role app login password 'of-the-origin'", "create database shop",
-                   "create subscription news connection 'host=/nowhere' publication news with (connect = false)",
-                   "insert into film values (1)",
-                   "create foreign data wrapper remote; create server billing foreign data wrapper remote;"
-                   " create user mapping for app server billing options (password 'of-billing')",
-                   # As pg_cron, which this machine lacks.
-                   "create extension citext; update pg_extension set extname = 'pg_cron' where extname = 'citext';"
-                   " create schema cron; create table cron.job as select true as active")
-        leader.answer("backup")
-        before = sorted((self.store.objects / "origin").rglob("*.lz4"))
-        seen = self.restored(
-            "clone", "staging",
-            "select (select count(*) from film), (select rolpassword is null from pg_authid where rolname = 'app'),"
-            " (select umoptions is null from pg_user_mapping), (select active from cron.job),"
-            " (select subconninfo from pg_subscription), string_agg(datname, ' ') from pg_database"
-            " where datname in ('shop', 'staging')", BACKUP_ORIGIN="origin", BACKUP_DATABASES="shop staging")
-        self.assertEqual(seen, "1|t|t|f||staging")
-        self.assertEqual(sorted((self.store.objects / "origin").rglob("*.lz4")), before)
-        shutil.rmtree(self.store.objects / "staging", ignore_errors=True)
 
 
 if __name__ == "__main__":

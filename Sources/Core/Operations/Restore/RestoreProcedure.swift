@@ -61,6 +61,7 @@ package struct RestoreProcedure: Procedure {
         let name = look.topology.desired.name
         switch phase {
         case .start:
+            try checkOriginKeyIsAbsent(look)
             guard look.plan.isAbsent else { return try advance(to: .announce, look) }
             try checkCreationIsAllowed()
             (phase, isCreatedHere) = (.create, true)
@@ -134,6 +135,17 @@ package struct RestoreProcedure: Procedure {
     }
 
     private func message(_ text: String) -> ProcedureStep<Self> { .report(.messages([text])) }
+
+    private func checkOriginKeyIsAbsent(_ look: Look) throws(ProcedureRefusal) {
+        guard let origin = request.origin,
+            case let servers = origin.serversWithKey(in: look.observed),
+            !servers.isEmpty
+        else { return }
+        throw ProcedureRefusal(
+            "the backup key of \(origin.cluster) is stored on \(servers.map(\.rawValue).abridged), which a clone's servers"
+                + " must not have. Remove the clone with matriarch destroy --accept data-loss, and clone again"
+        )
+    }
 
     // MARK: - Empty servers
 

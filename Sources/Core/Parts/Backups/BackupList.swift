@@ -10,8 +10,8 @@ extension Backups {
         _ moment: RecoveryTarget, in source: BackupSource, backup: String? = nil,
         of origin: CloneOrigin? = nil, _ look: Look
     ) throws(UnknownName) -> Question<JSONValue> {
-        try ask(look, options: origin?.options ?? "") { () throws(UnquotableText) in
-            try "check "
+        try ask(look, input: origin?.input ?? .none) { () throws(UnquotableText) in
+            try (origin == nil ? "check " : "check_origin ")
                 + target(
                     moment, in: origin == nil ? source.resolved(in: look.observed) : source,
                     backup: backup)
@@ -80,7 +80,7 @@ extension Backups {
 
     /// The leader; while none runs, any member's container has what it takes to ask the store.
     private static func ask(
-        _ look: Look, options: String = "", _ command: () throws(UnquotableText) -> String
+        _ look: Look, input: Script.Input = .none, _ command: () throws(UnquotableText) -> String
     ) throws(UnknownName) -> Question<JSONValue> {
         let members = look.membersThatRun.sorted { $0.key < $1.key }
         let running = members.first { $0.key == look.leader } ?? members.first
@@ -88,6 +88,7 @@ extension Backups {
         guard look.topology.desired.components[Self.self] != nil,
             let place = (running ?? any)?.value
         else { throw UnknownName(text: "no member has access to the backup storage") }
+        let options = input == .none ? "" : "-i "
         let script: String
         do {
             script =
@@ -99,7 +100,7 @@ extension Backups {
             throw UnknownName(text: "\(error)")
         }
         return Question(
-            on: place.node, Query(Script(preluded: script, limit: .seconds(1800)))
+            on: place.node, Query(Script(preluded: script, input: input, limit: .seconds(1800)))
         ) { result in
             guard result.status != .exited(2) else {
                 throw StoreProblem(

@@ -32,20 +32,20 @@ struct RestoreData: Action.Task {
     func effects(_ facts: Facts) throws -> [Effect] {
         let place = try facts.seen(member)
         let restore = SetDataAside.inVolumes(
-            of: "\"$id\"", Self.program, "restore \(try arguments)",
-            options: (origin?.options ?? "") + "--label \(Self.label) --env-file /dev/stdin")
-        // The member's own users and passwords, which no command line may show.
+            of: "\"$id\"", Self.program, "\(origin == nil ? "restore" : "clone") \(try arguments)",
+            options: "--label \(Self.label) "
+                + (origin == nil ? "--env-file /dev/stdin" : "-i --env-file /dev/fd/4"))
+        // The member's own users and passwords, which no command line may show. A clone also gets this script's input.
         let script = """
-            id=\(try ShellWord.quote(place.container.id))
+            \(origin == nil ? "" : "exec 3<&0\n")id=\(try ShellWord.quote(place.container.id))
             docker inspect -f '{{range .Config.Env}}{{println .}}{{end}}' "$id" |
               grep -E '^PG(USER|PASSWORD)_(SUPERUSER|STANDBY)=' |
-              \(restore)
+              \(origin == nil ? restore : "{ exec 4<&0 <&3; \(restore)}")
             """
-        return [
-            .command(
-                "restore \(member) to \(to.argument)", script, limit: MakeBackup.limit,
-                on: place.node)
-        ]
+        let command = Command(
+            "restore \(member) to \(to.argument)", preluded: script, input: origin?.input ?? .none,
+            limit: MakeBackup.limit)
+        return [.command(command, on: place.node)]
     }
 
     /// A restore goes on to its end also when nobody is connected any more. It is not done once more then.
@@ -83,14 +83,20 @@ struct CheckRestore: Action.Task, PreflightCheck {
 
     func effects(_ facts: Facts) throws -> [Effect] {
         let place = try facts.seen(restore.member)
-        let (command, options) = ("check \(try restore.arguments)", restore.origin?.options ?? "")
+        let (command, options) =
+            restore.origin == nil
+            ? ("check \(try restore.arguments)", "")
+            : ("check_origin \(try restore.arguments)", "-i ")
         let script =
             try place.container.state == .running
             ? Backups.call(command, in: place.container.id, options: options)
             : RestoredCopy.inVolumes(
                 of: ShellWord.quote(place.container.id), command, options: options)
         return [
-            .command(Command(Self.summary, preluded: script, limit: Self.limit), on: place.node)
+            .command(
+                Command(
+                    Self.summary, preluded: script, input: restore.origin?.input ?? .none,
+                    limit: Self.limit), on: place.node)
         ]
     }
 }

@@ -56,7 +56,8 @@ struct RestoreStage: Stage {
                     }
                         ?? "the cluster is restored to \(restore.state); later changes are discarded"
                 )
-            ], disruption: .dataLoss)
+            ] + (restore.origin?.preparations ?? []).map { .topology("\($0)") },
+            disruption: .dataLoss)
         // Its roles have no passwords, and the next apply has to know that.
         for node in situation.desired.nodes.map(\.name)
         where restore.origin != nil

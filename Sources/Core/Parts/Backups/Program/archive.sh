@@ -18,7 +18,7 @@
 #
 # DATA is a system's number, for its data and what was restored from it, or =PLACE for one place.
 # BACKUP names the backup to start from, instead of the newest one that reaches the target.
-# With BACKUP_ORIGIN=CLUSTER, check and restore read the backups of that cluster, for a clone.
+# check_origin and clone are check and restore for the backups of another cluster: see restore_clone.sh.
 # Ends with 0 when it is done, with 2 after a wrong command, and else with 1: then the last line of
 # the errors says why. Answers are one line of JSON. Notes and logs are beside the data directory.
 set -u
@@ -34,6 +34,7 @@ notes=${PGDATA%/*}/backup
 log=$notes-${1:-}.log
 no_room="There is no room left on the disk."
 place=
+session_options='--role=none --default_transaction_read_only=off'
 [ -d "${PGDATA%/*}" ] || mkdir -p "${PGDATA%/*}"
 
 # Unlike `echo`, leaves backslashes alone.
@@ -68,7 +69,7 @@ walg() { # SECONDS ARGUMENT…
         shift
         set -a
         . "$here/store.env"
-        [ -z "${BACKUP_ORIGIN:-}" ] || WALG_S3_PREFIX=${WALG_S3_PREFIX%/*}/$BACKUP_ORIGIN
+        eval "${ORIGIN_SETTINGS:-}"
         WALG_S3_PREFIX=$WALG_S3_PREFIX${place:+/$place}
         case $1 in
             wal-push) : "${WALG_UPLOAD_CONCURRENCY:=$(buffers 40 16)}" ;;
@@ -182,7 +183,7 @@ connect() {
 
 sql() { # STATEMENTS [TEXT] - where they say :'text' it is that text
     # Never a function that somebody else made.
-    printf '%s;\n' "$1" | PGOPTIONS='--search_path=pg_catalog --role=none --default_transaction_read_only=off' \
+    printf '%s;\n' "$1" | PGOPTIONS="--search_path=pg_catalog $session_options" \
         psql -XAtqw -v ON_ERROR_STOP=1 -v "text=${2:-}" 2>"$notes-sql.log"
 }
 
@@ -217,7 +218,8 @@ role() {
 main() {
     case "${1:-} $#" in
         "push 2" | "fetch 3" | "backup "[12] | "flush 1" | "forget 1" | "probe 1") ;;
-        "look 1" | "list 1" | "prove "[12] | "check "[234] | "restore "[234] | "serve "[234])
+        "look 1" | "list 1" | "prove "[12] | "check "[234] | "restore "[234] | "serve "[234] | \
+            "check_origin "[234] | "clone "[234])
             . "$here/restore" ;;
         # For backup_catalog.py.
         "walg "*) place=$BACKUP_PLACE log=$BACKUP_LOG ;;

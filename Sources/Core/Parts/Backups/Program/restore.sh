@@ -190,30 +190,6 @@ set_passwords() {
     done
 }
 
-# A clone takes no password of its origin, reads no slot that its origin's subscriptions read, runs none of its jobs,
-# and cannot log in to its foreign servers.
-make_own() {
-    databases=$(sql "select regexp_replace(encode(textsend(datname), 'hex'), '..', E'%\\\\&', 'g') from pg_database
-        where datallowconn and datconnlimit <> -2") || refuse postgres "The clone's databases cannot be listed."
-    for database in $databases; do
-        sql "\\connect -reuse-previous=on 'postgresql:///$database'
-            update pg_user_mapping set umoptions = null;
-            select 'update cron.job set active = false' from pg_extension where extname = 'pg_cron' \\gexec
-            " || refuse postgres "The clone cannot be parted from its origin: $(tail -n 1 "$notes-sql.log")"
-    done
-    sql "update pg_authid set rolpassword = null;
-        update pg_subscription set subenabled = false, subslotname = null, subconninfo = '';
-        select split_part(:'text', ' ', 1) as role, split_part(:'text', ' ', 2) as old,
-            split_part(:'text', ' ', 3) as new \gset
-        select format('create role %I login replication', :'role')
-            where not exists (select from pg_roles where rolname = :'role') \gexec
-        select format('alter database %I rename to %I', datname, :'new') from pg_database
-            where datname = :'old' and datname <> 'postgres'
-            and not exists (select from pg_database where datname = :'new') \gexec
-        " "${PGUSER_STANDBY:-standby} ${BACKUP_DATABASES:-}" ||
-        refuse postgres "The clone cannot be parted from its origin: $(tail -n 1 "$notes-sql.log")"
-}
-
 # Applies the logins that Matriarch saved before it stopped the members. Adds to the report which roles lost their
 # login, and which still have the password of the backup.
 set_logins() {
@@ -251,13 +227,16 @@ disable_subscriptions() {
 
 restore() { # TIME|latest [DATA [BACKUP]]
     recover "$@"
-    [ -z "${BACKUP_ORIGIN:-}" ] || make_own
     # A copy gets them when it starts.
     [ "${is_copy:-}" ] || set_logins
     # A copy runs no workers.
     [ "${is_copy:-}" ] || disable_subscriptions
     set_passwords
     stop_postgres
+    report
+}
+
+report() {
     say "$restored" | tee "$notes-restored.json"
     rm -f "$notes-goal" "$notes-logins.sql" "$notes-plan"
 }
