@@ -70,6 +70,7 @@ SUITES = {
     "RegionsTests": [Tests(18, "quiet", shards=6), Tests(17, "changes"), Tests(17)],
     "RenewalTests": [Tests(14, shards=2)],
     "RevertDrillTests": [Tests(14)],
+    "EnvironmentsDrillTests": [Tests(18)],
     "MonitoringDrillTests": [Tests(14)],
     "SecretsNowhereTests": [Tests(16, shards=3)],
     "TakeoverPageTests": [Tests(12)],

@@ -217,7 +217,7 @@ down() {
     together server_remove $servers
     exists far-1 || public_network_down
     for server in $ALL_SERVERS; do if exists "$server"; then write_state; return; fi; done
-    "$DOCKER" rm -fv "$REGISTRY" "$STORE" >/dev/null 2>&1 || true
+    "$DOCKER" rm -fv "$REGISTRY" "$STORE" "$SECOND_STORE" >/dev/null 2>&1 || true
     "$DOCKER" network rm "$NETWORK" >/dev/null 2>&1 || true
     rm -rf "$STATE"
     if [ -n "$all" ]; then

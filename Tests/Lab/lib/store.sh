@@ -6,6 +6,10 @@ readonly STORE=$PREFIX-store
 readonly STORE_ADDRESS=172.30.0.6
 readonly STORE_ACCESS_KEY=lab-access-Rm6xp3Wd
 readonly STORE_SECRET_KEY=lab-secret-Tg4vn7Qe
+# The store of a clone, which must not have its origin's credentials.
+readonly SECOND_STORE=$STORE-2
+readonly SECOND_ACCESS_KEY=lab-second-Hq2cw8Ld
+readonly SECOND_SECRET_KEY=lab-second-Vz9ke3Js
 
 store() {
     case ${1:-} in
@@ -17,10 +21,14 @@ store() {
             write_secrets
             ;;
         stop) "$DOCKER" stop -t 1 "$STORE" >/dev/null ;;
+        second)
+            "$DOCKER" rm -fv "$SECOND_STORE" >/dev/null 2>&1 || true
+            store_up "$SECOND_STORE" "$NETWORK" 172.30.0.7 "$SECOND_ACCESS_KEY" "$SECOND_SECRET_KEY"
+            ;;
         # It takes connections, and never answers.
         hang) "$DOCKER" pause "$STORE" >/dev/null ;;
         unhang) "$DOCKER" unpause "$STORE" >/dev/null ;;
-        *) usage "lab store start|stop|hang|unhang" ;;
+        *) usage "lab store start|stop|second|hang|unhang" ;;
     esac
     say "store: $1"
 }
@@ -29,7 +37,7 @@ build_store() {
     wheel nanio "$NANIO" && image store:latest store base:trixie --build-arg "NANIO=$NANIO"
 }
 
-# store_up [CONTAINER NETWORK ADDRESS]
+# store_up [CONTAINER NETWORK ADDRESS [ACCESS-KEY SECRET-KEY]]
 store_up() {
     local name=${1:-$STORE} address=${3:-$STORE_ADDRESS}
     if [ "$name" = "$STORE" ]; then
@@ -41,7 +49,7 @@ store_up() {
     if ! "$DOCKER" container inspect "$name" >/dev/null 2>&1; then
         "$DOCKER" run -d --name "$name" --hostname store --label "$PREFIX=store" \
             --network "${2:-$NETWORK}" --ip "$address" \
-            --env "NANIO_ACCESS_KEY=$STORE_ACCESS_KEY" --env "NANIO_SECRET_KEY=$STORE_SECRET_KEY" \
+            --env "NANIO_ACCESS_KEY=${4:-$STORE_ACCESS_KEY}" --env "NANIO_SECRET_KEY=${5:-$STORE_SECRET_KEY}" \
             "$PREFIX/store:latest" >/dev/null
     fi
     "$DOCKER" start "$name" >/dev/null

@@ -21,7 +21,10 @@ struct ManifestTests {
         ]
         var claims = Claims()
         for file in files {
-            let decoded = ManifestDecoder.decode(try Files.read(file), file: file, beside: claims)
+            let decoded = ManifestDecoder.decode(try Files.read(file), file: file, beside: claims) {
+                let path = "examples/gitops/clusters/\($0)"
+                return .success(BaseFile(path: path, bytes: (try? Files.read(path)) ?? []))
+            }
             claims = decoded.claims
             // The reference cluster is one server without a private network.
             let known = "PostgreSQL and HAProxy listen on the public address 203.0.113.10"
