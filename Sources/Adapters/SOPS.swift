@@ -35,19 +35,23 @@ package struct SOPS {
         _ values: [String: Secret], as format: SOPSFile.Format, at path: String,
         in directory: String
     ) throws(Failure) -> SOPSFile {
-        // A rule for Kubernetes Secrets would leave every other key in plain text.
-        let arguments = [
-            "--encrypt", "--encrypted-regex", ".*", "--input-type", "json", "--output-type",
-            format.rawValue,
-            "--filename-override", path, "/dev/stdin",
-        ]
-        let output = try run(
-            arguments, input: Array(SOPSFile.document(of: values).reveal().utf8), in: directory,
-            failing: "cannot be created",
-            advice:
-                "name the age recipients in a creation rule of .sops.yaml, or in SOPS_AGE_RECIPIENTS"
-        )
-        return try Self.checked(output, encrypts: values)
+        func encrypt(_ options: [String]) throws(Failure) -> [UInt8] {
+            try run(
+                ["--encrypt"] + options + [
+                    "--input-type", "json", "--output-type", format.rawValue, "--filename-override",
+                    path, "/dev/stdin",
+                ], input: Array(SOPSFile.document(of: values).reveal().utf8), in: directory,
+                failing: "cannot be created",
+                advice:
+                    "name the age recipients in a creation rule of .sops.yaml, or in SOPS_AGE_RECIPIENTS"
+            )
+        }
+        let output = try encrypt([])
+        // A rule for Kubernetes Secrets leaves every other key in plain text. The option conflicts with other rules.
+        let complete =
+            (try? Self.checked(output, encrypts: values)).map(\.bytes)
+            ?? (try? encrypt(["--encrypted-regex", ".*"]))
+        return try Self.checked(complete ?? output, encrypts: values)
     }
 
     /// The file with more variables. Its recipients, and the lines of its other variables, stay as they are.

@@ -10,7 +10,7 @@ package struct SOPSFile: Sendable {
         /// The format of a file whose name says that it is encrypted, such as `shop.sops.yaml`.
         package init?(ofEncryptedFile path: String) {
             let parts = (path.split(separator: "/").last ?? "").split(separator: ".")
-            guard parts.dropLast().contains(where: { $0 == "sops" || $0 == "enc" }) else {
+            guard parts.dropLast().contains("sops") else {
                 return nil
             }
             self = ["env": .dotenv, "json": .json][parts.last ?? ""] ?? .yaml

@@ -40,6 +40,8 @@ extension Goal {
         case .restoreUndone: return "the members of \(name) have their data from before the restore"
         case .etcdFounded:
             return "etcd has a quorum; to add its missing members: matriarch apply"
+        case .restored(let restore) where restore.origin != nil:
+            return "\(name) has \(restore.state)"
         case .restored(let restore):
             return
                 "\(name) has \(restore.state); its previous data is kept in data.aside-… next to the"

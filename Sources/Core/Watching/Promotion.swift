@@ -26,6 +26,9 @@ package struct Promotion: Equatable, Sendable {
         var trouble: String?
     }
 
+    /// After this many seconds without a round, nothing is known about the time in between.
+    static func longestGap(_ every: Duration) -> Int64 { 2 * every.wholeSeconds + 60 }
+
     /// Why changes have to wait, as a clause; `nil`: they may be applied.
     /// - Parameter every: the interval between rounds.
     func hold(_ evidence: Evidence?, revision: String, every: Duration, now: Int64) -> String? {
@@ -34,7 +37,7 @@ package struct Promotion: Equatable, Sendable {
             return "\(predecessor) has not been checked with this commit yet"
         }
         if let trouble = evidence.trouble { return "\(predecessor) \(trouble)" }
-        guard abs(now - evidence.seenAt) <= 2 * every.wholeSeconds + 60 else {
+        guard abs(now - evidence.seenAt) <= Self.longestGap(every) else {
             return "the last check of \(predecessor) is too old"
         }
         guard let since = evidence.calmSince, evidence.seenAt - since >= soak.wholeSeconds else {
@@ -50,7 +53,9 @@ extension Watcher {
 
     /// Records the state that is shown now. Any state but a calm one restarts the soak time.
     func recordEvidence(for order: Order, in world: some WatchedWorld) {
-        let sight = sight
+        let (sight, now) = (sight, world.now)
+        guard order.policy.promotions.values.contains(where: { $0.predecessor == sight.cluster })
+        else { return }
         let trouble: String? =
             if sight.level != nil {
                 "is not healthy"
@@ -60,12 +65,17 @@ extension Watcher {
                 // A plan without secrets is empty although a new password is not in force.
                 order.handicap == nil ? nil : "could not be compared with this commit"
             }
-        note(in: world) {
-            $0.calmSince = trouble == nil ? min($0.calmSince ?? world.now, world.now) : nil
+        note(in: world) { notes in
+            let isContinuous = notes.calmAt.map {
+                (0...Promotion.longestGap(order.policy.every)).contains(now - $0)
+            }
+            notes.calmSince =
+                trouble != nil ? nil : isContinuous == true ? notes.calmSince ?? now : now
+            notes.calmAt = trouble == nil ? now : nil
         }
         state.withLock {
             $0.evidence = Promotion.Evidence(
-                revision: order.revision, seenAt: world.now, calmSince: $0.notes.calmSince,
+                revision: order.revision, seenAt: now, calmSince: $0.notes.calmSince,
                 trouble: trouble)
         }
     }

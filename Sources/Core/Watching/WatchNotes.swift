@@ -37,6 +37,8 @@ extension Watcher {
         var doubt: Hearing.Doubt?
         /// Since when every round has found the cluster healthy and as this manifest declares it.
         var calmSince: Int64?
+        /// The last of those rounds.
+        var calmAt: Int64?
 
         /// Records what has changed in the repository since the last round.
         mutating func update(from order: Order, for cluster: ClusterName, at now: Int64) {

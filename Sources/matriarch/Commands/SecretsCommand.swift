@@ -32,32 +32,37 @@ struct SecretsCommand: AsyncParsableCommand {
     var recover = false
 
     func run() async throws {
-        var problems: [String] = []
+        // A user may have the key of only some clusters.
+        var failures: [any Error] = []
         for entry in try manifest.clusters() {
-            let name = entry.desired.name
-            let found = recover ? try await Self.secretsOnServers(of: entry.desired) : nil
-            let outcome = try await SecretGenerator(entry: entry, recovered: found?.secrets).run()
-            for (path, names) in outcome.added.sorted(by: { $0.key < $1.key }) {
-                let list = names.map(\.rawValue).joined(separator: ", ")
-                let done = recover ? "recovered \(list) into" : "added \(list) to"
-                Console.write("\(name): \(done) \(path).".safeForTerminal + "\n")
-            }
-            let remaining =
-                outcome.problems + outcome.unrecovered.compactMap { found?.loss(of: $0) }
-            if outcome.added.isEmpty {
-                if remaining.isEmpty { Console.write("\(name): no secret is missing.\n") }
-            } else if !recover {
-                let keep =
-                    outcome.added.keys.allSatisfy(SecretsFileEditor.isEncrypted)
-                    ? "Commit" : "Back up"
-                Console.show(
-                    "\(keep) the new values. The next apply puts them into effect. If the previous values were"
-                        + " lost rather than removed on purpose, delete the new ones and use --recover.\n"
-                )
-            }
-            problems += remaining.map { "\(name): \($0)".safeForTerminal }
+            do { try await complete(entry) } catch { failures.append(error) }
         }
-        guard problems.isEmpty else { throw Failure(problems) }
+        guard failures.isEmpty else { throw failures.count == 1 ? failures[0] : Failure(failures) }
+    }
+
+    private func complete(_ entry: ManifestFiles.Entry) async throws {
+        let name = entry.desired.name
+        let found = recover ? try await Self.secretsOnServers(of: entry.desired) : nil
+        let outcome = try await SecretGenerator(entry: entry, recovered: found?.secrets).run()
+        for (path, names) in outcome.added.sorted(by: { $0.key < $1.key }) {
+            let list = names.map(\.rawValue).joined(separator: ", ")
+            let done = recover ? "recovered \(list) into" : "added \(list) to"
+            Console.write("\(name): \(done) \(path).".safeForTerminal + "\n")
+        }
+        let remaining = outcome.problems + outcome.unrecovered.compactMap { found?.loss(of: $0) }
+        if outcome.added.isEmpty {
+            if remaining.isEmpty { Console.write("\(name): no secret is missing.\n") }
+        } else if !recover {
+            let keep =
+                outcome.added.keys.allSatisfy(SecretsFileEditor.isEncrypted) ? "Commit" : "Back up"
+            Console.show(
+                "\(keep) the new values. The next apply puts them into effect. If the previous values were"
+                    + " lost rather than removed on purpose, delete the new ones and use --recover.\n"
+            )
+        }
+        guard remaining.isEmpty else {
+            throw Failure(remaining.map { "\(name): \($0)".safeForTerminal })
+        }
     }
 
     private static func secretsOnServers(of desired: Desired) async throws -> RecoveredSecrets {

@@ -2,8 +2,10 @@
 """Clones: what they lose of their origin, in their tables and in their files. With the programs of test_archive.py."""
 
 import shlex
+import shutil
 import subprocess
 import tempfile
+import time
 import unittest
 
 from archive_lab import ArchiveCase, Member
@@ -23,6 +25,7 @@ ROWS = """
     create table audit (email text);
     create function audit() returns trigger language plpgsql as $$begin insert into audit values (old.email); return new; end$$;
     create trigger audit before update on person for each row execute function audit();
+    create rule history as on update to person do also insert into audit values (old.email);
     create materialized view first as select email from person;
     create view over_first as select email from first;
     create materialized view second as select * from over_first;
@@ -31,8 +34,11 @@ ROWS = """
     analyze"""
 ACCESS = """
     create foreign data wrapper remote;
-    create server billing foreign data wrapper remote options (host 'billing', api_key 'ACCESS-server');
+    create server billing foreign data wrapper remote options (host 'billing', conn_string 'ACCESS-server');
     create user mapping for app server billing options (password 'ACCESS-mapping');
+    create schema supabase_functions;
+    create function supabase_functions.http_request() returns trigger language plpgsql as 'begin return new; end';
+    create trigger webhook after insert on gone for each row execute function supabase_functions.http_request('ACCESS-webhook');
     create schema auth;
     create table auth.users as select 'a@example.com' as email, 'ACCESS-hash' as encrypted_password, 'ACCESS-link' as recovery_token;
     create table auth.refresh_tokens as select 'ACCESS-refresh' as token;
@@ -40,8 +46,8 @@ ACCESS = """
     alter table auth.refresh_tokens owner to supabase_auth_admin;
     alter database shop set app.settings.jwt_secret = 'ACCESS-jwt';
     alter database shop set statement_timeout = '1ms';
-    analyze"""
-MASK = "begin; update person set email = 'person' || id, note = null"
+    analyze auth.users"""
+MASK = "begin; update person set email = 'person' || id, note = null;\n\\connect other\nbegin; create table made ()"
 EMPTY = "truncate session, login;"
 
 
@@ -58,10 +64,11 @@ class CloneTests(ArchiveCase):
                    "create subscription news connection 'host=/nowhere password=ACCESS-publisher' publication news with (connect = false)",
                    # As pg_cron, which this machine lacks.
                    "create extension citext; update pg_extension set extname = 'pg_cron' where extname = 'citext';"
-                   " create schema cron; create table cron.job as select true as active")
+                   " create schema cron; create table cron.job_run_details as select 'eyJh.ACCESS-job.c' as command;"
+                   " create table cron.job as select true as active, 'call(eyJh.ACCESS-job.c)' as command; analyze cron.job")
         origin.answer("backup")
         origin.sql("\\c shop", ROWS, "begin; lock session; prepare transaction 'forgotten'")
-        origin.sql("\\c shop", ACCESS.replace("analyze", "analyze auth.users"))
+        origin.sql("\\c shop", ACCESS)
         # The archive ends inside of this transaction, so its table has a file and no entry in the catalog.
         origin.sql("create database other", "\\c other", "begin", "create table unfinished as select 'PLANTED-orphan' as text",
                    "select pg_switch_wal()")
@@ -107,8 +114,20 @@ class CloneTests(ArchiveCase):
         self.assertEqual((status, error), (0, ""))
         self.assertEqual(self.files_with("PLANTED-", member), [])
         seen = self.ask(member, "\\c staging", "set statement_timeout = 0", "select count(*), min(email) from second",
-                        "select count(*) from audit", "select count(*) from session")
-        self.assertEqual(seen, ["60|person1", "0", "0"])
+                        "select count(*) from audit", "select count(*) from session",
+                        "select count(*) > 0 from pg_stats where tablename = 'person'",
+                        "select ev_enabled from pg_rewrite where rulename = 'history'", "\\c other", "select count(*) from made")
+        self.assertEqual(seen, ["60|person1", "0", "0", "t", "O", "0"])
+
+    def test_the_backups_of_earlier_data_expire_once_it_was_replaced_before_the_retention_period(self):
+        member = self.member("refreshed", "refreshed")
+        member.data.mkdir()
+        places = ["9", "1-20200101T000000Z", "1-20200102T000000Z", time.strftime("1-%Y%m%dT%H%M%SZ", time.gmtime())]
+        (member.data / "backup_place").write_text(places[-1])
+        for place in places:
+            shutil.copytree(self.store.objects / "frozen" / self.place, self.store.objects / "refreshed" / place)
+        self.assertEqual(member.archive("expire_earlier_data")[::2], (0, ""))
+        self.assertEqual([place for place in places if any((self.store.objects / "refreshed" / place).rglob("*.lz4"))], places[2:])
 
     def test_a_failure_leaves_no_data_and_quotes_no_row(self):
         closed = "The clone stays closed, and its copy of the data was deleted, because "

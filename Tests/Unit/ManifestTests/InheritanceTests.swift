@@ -10,7 +10,7 @@ import Testing
         nodes: { a: { ssh: { user: deploy, knownHosts: known_hosts, identity: [~/.ssh/id, /key] } } }
         secrets:
           superuser: { env: SUPERUSER_PASSWORD }
-          replication: { file: replication }
+          replication: { env: REPLICATION_PASSWORD }
           authority: { env: SHOP_AUTHORITY_SECRET }
           mail: { file: mail, shared: true }
         etcd: { image: "quay.io/coreos/etcd:v3.5.33", members: { etcd-1: { node: a } } }
@@ -29,6 +29,8 @@ import Testing
         extends: ../common/base.yaml
         secretsFile: shop.env
         dnsName: db.shop.example
+        secrets: { replication: { file: replication } }
+        clone: { mask: sql/mask.sql }
         nodes: { a: { address: 10.0.0.1, privateAddress: 10.1.0.1 } }
         """
     private static let staging = "\(head)Cluster\nname: staging\nextends: shop.yaml\n"
@@ -85,10 +87,12 @@ import Testing
             #expect(
                 desired.secrets == [
                     "superuser": .environment(prefix + "SUPERUSER_PASSWORD"),
-                    "replication": .environment(prefix + "REPLICATION_PASSWORD"),
+                    "replication": prefix == "SHOP_"
+                        ? .file("replication") : .environment("STAGING_REPLICATION_PASSWORD"),
                     "authority": .environment(prefix + "AUTHORITY_SECRET"),
                     "mail": .file("../common/mail"),
                 ])
+            #expect(desired.clone?.mask == "sql/mask.sql")
             #expect(desired.nodes[0].ssh.knownHosts == "../common/known_hosts")
             #expect(desired.nodes[0].ssh.identities == ["~/.ssh/id", "/key"])
         }
@@ -116,6 +120,13 @@ import Testing
                 ])
     }
 
+    @Test("a base cannot give every cluster the same secret unless it says so")
+    func commonSource() {
+        #expect(
+            errors(Self.base.replacing(", shared: true", with: "")).first?.contains(
+                "secrets.mail would have the same value") == true)
+    }
+
     @Test("an error names the file and the line where the value was written")
     func places() {
         let path = "../common/base.yaml"
@@ -137,7 +148,7 @@ import Testing
                 && found[0].contains("(as inherited by own.yaml)"))
         #expect(
             decode(Self.shop + "\npoolr: !reset null").problems.map(\.description).contains(
-                "own.yaml:8:1: warning: poolr is reset, but no such key is inherited; correct or remove the key"
+                "own.yaml:10:1: warning: poolr is reset, but no such key is inherited; correct or remove the key"
             ))
     }
 

@@ -12,7 +12,7 @@ struct InheritedIdentity {
     /// The keys that an extending manifest has only if it sets them itself.
     private static let omitted = paths([
         "project", "nodes.*.privateAddress", "nodes.*.ssh.fingerprint", "dnsName", "tls.names",
-        "secretsFile", "backups.additionalStorage", "accept", "migration", "clone",
+        "secretsFile", "backups.additionalStorage", "accept", "migration",
     ])
 
     private static func paths(_ texts: [String]) -> [[String]] {
@@ -61,12 +61,22 @@ struct InheritedIdentity {
     }
 
     func problems(ofBase base: YAMLNode, file: String) -> [Problem] {
-        (Self.restated + Self.omitted).flatMap(base.root.values).map {
+        // The copy of a clone is masked too, but a base would make every cluster disposable.
+        let keys = (Self.restated + Self.omitted + [["clone"]]).flatMap(base.root.values).map {
             Problem(
                 file, $0.view.keyMark,
                 "\($0.path) identifies one cluster, so a base cannot have it",
                 hint: "move it to that cluster's manifest")
         }
+        let sources = base.root["secrets"].entries.filter { $0.view["shared"].bool != true }
+            .filter { $0.view["file"].isPresent || $0.view["command"].isPresent }
+        return keys
+            + sources.map {
+                Problem(
+                    file, $0.view.keyMark,
+                    "\("secrets".appending($0.key)) would have the same value in every cluster",
+                    hint: "move it to each cluster's manifest, use env, or add shared: true")
+            }
     }
 }
 

@@ -9,7 +9,13 @@ package struct RefreshClone: Sendable {
         guard !request.isDryRun else { return }
         // The restored data lacks the clone's declared roles, and its services have not been created yet.
         try await runner.reach(.manifest)
-        // A scheduled refresh would otherwise fill the disks, and keep data that an earlier script did not mask.
-        if runner.desired.clone != nil { try await ForgetOldData().run(by: runner) }
+        guard runner.desired.clone != nil else { return }
+        // A scheduled refresh would otherwise fill the disks and the bucket, and keep what an earlier script did not mask.
+        try await ForgetOldData().run(by: runner)
+        let look = try await runner.observe()
+        let (node, command) = try Backups.expireEarlierData(in: look)
+        await runner.attempt(
+            command, on: node, in: look,
+            warning: "the backups of the clone's earlier data were not deleted")
     }
 }

@@ -163,13 +163,16 @@ package struct RestoreProcedure: Procedure {
         }
     }
 
-    /// Services may need tables that only the restore brings, so none is created yet. A service that survived
-    /// stays declared, because it would otherwise be removed.
+    /// Services may need tables that only the restore brings, so none is created yet. They stay declared, because
+    /// declared roles can be members of the roles that Supabase's services bring. A service that survived keeps running.
     private static func withoutMissingServices(_ look: Look) -> Desired {
         let present = Set(
             look.observed.nodes.values.flatMap { $0.value?.containers.map(\.service) ?? [] })
         var desired = look.topology.desired
-        desired.services.removeAll { !present.contains($0.name) }
+        for index in desired.services.indices where !present.contains(desired.services[index].name)
+        {
+            desired.services[index].nodes = []
+        }
         return desired
     }
 

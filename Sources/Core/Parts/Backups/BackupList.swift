@@ -83,8 +83,10 @@ extension Backups {
         _ look: Look, input: Script.Input = .none, _ command: () throws(UnquotableText) -> String
     ) throws(UnknownName) -> Question<JSONValue> {
         let members = look.membersThatRun.sorted { $0.key < $1.key }
-        let running = members.first { $0.key == look.leader } ?? members.first
-        let any = look.memberContainers.sorted { $0.key < $1.key }.first
+        // Input has another cluster's credentials, which the superuser could read in a member's container.
+        let running =
+            input == .none ? members.first { $0.key == look.leader } ?? members.first : nil
+        let any = members.first ?? look.memberContainers.sorted { $0.key < $1.key }.first
         guard look.topology.desired.components[Self.self] != nil,
             let place = (running ?? any)?.value
         else { throw UnknownName(text: "no member has access to the backup storage") }
@@ -95,7 +97,7 @@ extension Backups {
                 try running == nil
                 ? RestoredCopy.inVolumes(
                     of: ShellWord.quote(place.container), command(), options: options)
-                : call(command(), in: place.container, options: options)
+                : call(command(), in: place.container)
         } catch {
             throw UnknownName(text: "\(error)")
         }
@@ -128,6 +130,13 @@ extension Backups {
         try tell(look, "archive the pending WAL", "flush", limit: .seconds(330))
     }
 
+    /// Deletes the backups of a clone's earlier data, once they are older than the retention period.
+    static func expireEarlierData(in look: Look) throws -> (NodeName, Command) {
+        try tell(
+            look, "delete expired backups of earlier data", "expire_earlier_data",
+            limit: .seconds(3600))
+    }
+
     private static func tell(
         _ look: Look, _ summary: String, _ command: String, limit: Duration
     ) throws -> (NodeName, Command) {
@@ -139,10 +148,10 @@ extension Backups {
     }
 
     /// The script that runs a command of the archive program in a member's container.
-    static func call(_ command: String, in container: String, options: String = "")
+    static func call(_ command: String, in container: String)
         throws(UnquotableText) -> String
     {
-        "exec docker exec \(options)-u postgres \(try ShellWord.quote(container)) \(program) \(command)\n"
+        "exec docker exec -u postgres \(try ShellWord.quote(container)) \(program) \(command)\n"
     }
 }
 

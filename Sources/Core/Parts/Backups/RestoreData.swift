@@ -34,7 +34,8 @@ struct RestoreData: Action.Task {
         let restore = SetDataAside.inVolumes(
             of: "\"$id\"", Self.program, "\(origin == nil ? "restore" : "clone") \(try arguments)",
             options: "--label \(Self.label) "
-                + (origin == nil ? "--env-file /dev/stdin" : "-i --env-file /dev/fd/4"))
+                + (origin.map { "-i --env-file /dev/fd/4 --env MASKING=\($0.maskingDigest)" }
+                    ?? "--env-file /dev/stdin"))
         // The member's own users and passwords, which no command line may show. A clone also gets this script's input.
         let script = """
             \(origin == nil ? "" : "exec 3<&0\n")id=\(try ShellWord.quote(place.container.id))
@@ -58,6 +59,10 @@ struct RestoreData: Action.Task {
                 echo "another restore is running in a container on this server: wait for it or stop it (see docker ps), then try again" >&2
                 exit 75
             }
+            # A finished clone that no member has started with may have been masked by another script.
+            if [ "$1" = clone ] && is_unused && [ "$(cat "$notes-masking" 2>/dev/null)" != "$MASKING" ]; then
+                rm -f "$notes-restored.json" "$data/global/pg_control" && rm -rf "$data"
+            fi
             if is_done "$2" "$3" "${4:-}"; then
                 # By the time in its name the cluster knows that its data came by this command.
                 place=$(cat "$data/backup_place")
@@ -88,8 +93,8 @@ struct CheckRestore: Action.Task, PreflightCheck {
             ? ("check \(try restore.arguments)", "")
             : ("check_origin \(try restore.arguments)", "-i ")
         let script =
-            try place.container.state == .running
-            ? Backups.call(command, in: place.container.id, options: options)
+            try place.container.state == .running && restore.origin == nil
+            ? Backups.call(command, in: place.container.id)
             : RestoredCopy.inVolumes(
                 of: ShellWord.quote(place.container.id), command, options: options)
         return [

@@ -1,3 +1,5 @@
+import LibCrypto
+
 /// The cluster whose backups another one begins with, and what the clone does to that data.
 ///
 /// The origin's backup key and S3 credentials reach a server only as the input of the program that restores.
@@ -19,8 +21,10 @@ package struct CloneOrigin: Hashable, Sendable {
         }
         guard origin.clone == nil || clone.clone != nil else {
             throw UnknownName(
-                text: "\(origin.name) is declared as a clone and \(clone.name) is not, so the manifests seem to be swapped."
-                    + " The manifest after --as loses its data; if that is meant, give it a clone block")
+                text:
+                    "\(origin.name) is declared as a clone and \(clone.name) is not, so the manifests seem to be swapped."
+                    + " The manifest after --as loses its data; if that is meant, give it a clone block"
+            )
         }
         let own = clone.components[Backups.self]
         let versions = [origin, clone].compactMap { Spilo.image($0.postgres.image).newestVersion }
@@ -48,7 +52,9 @@ package struct CloneOrigin: Hashable, Sendable {
         }
         (cluster, encryption, self.clone) = (origin.name, theirs.encryption, clone.clone)
         let store = theirs.stores.first { own?.store.isBeside($0) == true } ?? theirs.store
-        (self.store, caFile) = (store, theirs.publicFiles.filter { $0.value == store.authority }.keys.min())
+        (self.store, caFile) = (
+            store, theirs.publicFiles.filter { $0.value == store.authority }.keys.min()
+        )
         (originDatabase, cloneDatabase) = (origin.postgres.database, clone.postgres.database)
     }
 
@@ -77,7 +83,8 @@ package struct CloneOrigin: Hashable, Sendable {
         let same = clone.neededSecrets.keys.filter { own[$0].map(values.contains) == true }.sorted()
         guard !same.isEmpty else { return }
         throw UnknownName(
-            text: "a clone needs secrets of its own, but it shares \(same.map(\.rawValue).abridged) with \(origin.name)."
+            text:
+                "a clone needs secrets of its own, but it shares \(same.map(\.rawValue).abridged) with \(origin.name)."
                 + " Whoever can use the clone could then log in to \(origin.name), or read its backups."
                 + " Remove those values from the clone's secrets, and run matriarch secrets")
     }
@@ -85,7 +92,8 @@ package struct CloneOrigin: Hashable, Sendable {
     /// The servers that keep the origin's backup key, as their current key or a previous one.
     func serversWithKey(in observed: Observed) -> [NodeName] {
         guard let key = encryption.flatMap({ secrets[$0] }) else { return [] }
-        return observed.nodes.filter { BackupKeyring.keys(on: $0.value.value).contains(key) }.keys.sorted()
+        return observed.nodes.filter { BackupKeyring.keys(on: $0.value.value).contains(key) }.keys
+            .sorted()
     }
 
     /// What happens to the data before anybody can log in, for the plan.
@@ -95,22 +103,34 @@ package struct CloneOrigin: Hashable, Sendable {
             emptied.isEmpty ? nil : "these tables are emptied: \(emptied.abridged)",
             clone?.mask.map { "\($0) masks the data" },
         ].compactMap(\.self)
-        return ["logins, sessions, cron jobs, subscriptions and foreign servers' passwords are disabled"]
-            + (masking.isEmpty ? ["all rows are copied as they are, because the manifest has no clone.mask"] : masking)
+        return [
+            "logins, sessions, cron jobs, subscriptions and foreign servers' passwords are disabled"
+        ]
+            + (masking.isEmpty
+                ? ["all rows are copied as they are, because the manifest has no clone.mask"]
+                : masking)
     }
+
+    private var truncation: String { clone?.truncation(mainDatabase: originDatabase) ?? "" }
+
+    /// Tells data that was masked in this way from the result of an earlier attempt.
+    var maskingDigest: String { Digest.sha256((truncation + mask).utf8).hexadecimal }
 
     /// The variables that restore_clone.sh reads from standard input. The braces make incomplete input a syntax error.
     var input: Script.Input {
         // The clone's own values of the optional settings must not apply to the origin's storage.
-        var settings = "unset ENCRYPTION_KEY AWS_ENDPOINT AWS_S3_FORCE_PATH_STYLE WALG_S3_CA_CERT_FILE\n"
+        var settings =
+            "unset ENCRYPTION_KEY AWS_ENDPOINT AWS_S3_FORCE_PATH_STYLE WALG_S3_CA_CERT_FILE\n"
         var readOnly = store
         (readOnly.authority, readOnly.lock) = (nil, nil)
-        settings += readOnly.settings(of: cluster, Secrets(secrets), encryption.flatMap { secrets[$0] })
+        settings += readOnly.settings(
+            of: cluster, Secrets(secrets), encryption.flatMap { secrets[$0] })
         let variables: KeyValuePairs = [
             "ORIGIN_SETTINGS": settings,
-            "origin_ca": Backups.certificates(in: caFile.flatMap { secrets[$0] }?.reveal() ?? "").joined(),
+            "origin_ca": Backups.certificates(in: caFile.flatMap { secrets[$0] }?.reveal() ?? "")
+                .joined(),
             "origin_database": originDatabase, "clone_database": cloneDatabase,
-            "truncation": clone?.truncation(mainDatabase: originDatabase) ?? "",
+            "truncation": truncation,
             "mask_name": clone?.mask ?? "", "mask": mask,
         ]
         return .sensitive(Secret("{\n" + variables.map(Backups.setting).joined() + "}\n"))

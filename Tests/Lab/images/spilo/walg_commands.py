@@ -111,10 +111,12 @@ def table(rows):
 
 
 def delete(kind, *words):
-    """`before [FIND_FULL] NAME` and `retain [FULL] COUNT`. Goes by the name of a file of the log that
+    """`everything FORCE`, `before [FIND_FULL] NAME` and `retain [FULL] COUNT`. Goes by the name of a file of the log that
     is in an object's name: what has none stays."""
     import re
     store, word = Store(), [word for word in words if not word.startswith("--")][-1]
+    if kind == "everything" and "--confirm" in words:
+        return store.delete([name for name, *_ in store.list(recursive=True)[1]])
     names = [backup["backup_name"] for backup in backups(store)]
     if kind == "before":
         kept = [name for name in names if name.startswith(word)]

@@ -33,7 +33,7 @@ clone() { # TIME|latest [DATA [BACKUP]]
     # The data's own functions run from here on, so the server must no longer have the origin's credentials.
     stop_postgres
     unset ORIGIN_SETTINGS
-    sed -i '/^vacuum_defer_cleanup_age/d' "$PGDATA"/postgresql*.conf
+    sed -i -E '/^(vacuum_defer_cleanup_age|primary_conninfo)/d' "$PGDATA"/postgresql*.conf*
     session_options="$session_options --statement_timeout=0 --lock_timeout=0 --idle_in_transaction_session_timeout=0"
     start_clone 'autovacuum=off -c fsync=off -c wal_level=minimal -c max_wal_senders=0'
     open_databases
@@ -48,9 +48,23 @@ clone() { # TIME|latest [DATA [BACKUP]]
     set_logins
     set_passwords
     stop_postgres
+    say "${MASKING:-}" >"$notes-masking"
     sync -f "$PGDATA" && mv -T "$PGDATA" "$finished" && sync "${PGDATA%/*}" ||
         fail room "The clone cannot be moved into place."
     report
+}
+
+# Each refresh archives to a new place, whose name has the time at which it replaced the one before.
+expire_earlier_data() { everywhere expire_places || give_up; }
+
+expire_places() {
+    all=$(places) || return
+    limit=$(date -u -d "$(setting KEEP_DAYS) days ago" +%Y%m%dT%H%M%SZ) && own=$(own_place) || return
+    for place in $(say "$all" | sort -t - -k 2 | awk -F - -v limit="$limit" '
+        earlier && $2 != "" && $2 < limit { print earlier; earlier = "" } { earlier = earlier " " $0 }'); do
+        [ "$place" = "$own" ] || walg 0 delete everything FORCE --confirm || return
+    done
+    forget
 }
 
 # The logs can quote the origin's rows.
@@ -68,7 +82,7 @@ start_clone() { # SETTING
 refuse_clone() { # WHAT
     reason=$(sed -n -E '
         s/^(psql:<stdin>:([0-9]+): )?(ERROR|FATAL|error): +/\2 /; T detail
-        s/^([0-9]*) (0A|23|25|2B|3D|3F|42|53|55)[0-9A-Z]{3}: /\1 /
+        s/^([0-9]*) (0A|23|25|2B|3D|3F|42|53|55|58)[0-9A-Z]{3}: /\1 /
         s/^([0-9]*) ([0-9A-Z]{5}): .*/\1 SQLSTATE \2 (the message is withheld, because it can quote a row)/
         s/^([0-9]+) /line \1: /; s/^ //; p; d
         :detail
@@ -90,7 +104,7 @@ in_each_database() { # STATEMENTS - :'text' is the line that connects to the dat
     done
 }
 
-# Makes every database reachable, and turns off the triggers, which could copy old values or call other systems.
+# Makes every database reachable, and turns off the triggers and rules, which could copy old values or call other systems.
 # Foreign keys stay in force. What reverts all this is collected in a file.
 open_databases() {
     clone_sql "select format('drop database %I', datname) from pg_database where datconnlimit = -2 \\gexec
@@ -106,6 +120,10 @@ open_databases() {
             where tgenabled <> 'D' and (not tgisinternal or tgconstraint = 0);
         select format('update pg_event_trigger set evtenabled = %L where oid = %s;', evtenabled, oid)
             from pg_event_trigger where evtenabled <> 'D';
+        with disabled as (update pg_rewrite set ev_enabled = 'D' from pg_rewrite old, pg_class
+            where old.oid = pg_rewrite.oid and old.ev_enabled <> 'D' and pg_class.oid = old.ev_class and relkind in ('r', 'p')
+            returning old.ev_enabled, old.oid)
+        select format('update pg_rewrite set ev_enabled = %L where oid = %s;', ev_enabled, oid) from disabled;
         update pg_trigger set tgenabled = 'D' where tgenabled <> 'D' and (not tgisinternal or tgconstraint = 0);
         update pg_event_trigger set evtenabled = 'D'" >"$notes-undo.sql"
 }
@@ -134,11 +152,15 @@ remove_origin_access() {
     in_each_database "
         update pg_user_mapping set umoptions = null;
         update pg_foreign_server set srvoptions = nullif(array(select option from unnest(srvoptions) option
-            where option !~* '^[^=]*(secret|password|_key|token)='), '{}') where srvoptions is not null;
-        select 'update cron.job set active = false' from pg_extension where extname = 'pg_cron' \\gexec
+            where option ~ '^(host|hostaddr|port|dbname|sslmode)='), '{}') where srvoptions is not null;
+        select format('update cron.job set active = false, command = regexp_replace(command, %L, %L, %L)',
+                'eyJ[[:alnum:]_-]+[.][[:alnum:]_-]+[.][[:alnum:]_-]+|sb_secret_[[:alnum:]_-]+', 'REMOVED', 'g'),
+            'truncate cron.job_run_details', 'vacuum full cron.job' from pg_extension where extname = 'pg_cron' \\gexec
+        select format('drop trigger %I on %s', tgname, tgrelid::regclass) from pg_trigger
+            where tgfoid = to_regproc('supabase_functions.http_request') and tgparentid = 0 \\gexec
         select coalesce(array_agg(oid), '{}') as supabase from pg_class
             where relnamespace = to_regnamespace('auth') and relowner = to_regrole('supabase_auth_admin')
-            and relname in ('users', 'sessions', 'refresh_tokens', 'one_time_tokens', 'flow_state', 'mfa_challenges')
+            and relname in ('users', 'sessions', 'refresh_tokens', 'one_time_tokens', 'flow_state', 'mfa_factors')
             and relkind = 'r' \\gset
         select format('delete from %s', oid::regclass) from pg_class
             where oid = any (:'supabase') and relname <> 'users' \\gexec
@@ -147,15 +169,15 @@ remove_origin_access() {
             and attname ~ '^encrypted_password\$|_token(_new|_current)?\$' group by attrelid \\gexec
         delete from pg_statistic where starelid = any (:'supabase') or starelid in ('pg_authid'::regclass,
             'pg_subscription'::regclass, 'pg_db_role_setting'::regclass, 'pg_user_mapping'::regclass,
-            'pg_foreign_server'::regclass);
+            'pg_foreign_server'::regclass, 'pg_trigger'::regclass, to_regclass('cron.job'));
         select format('vacuum full %s', unnest(:'supabase'::regclass[])) \\gexec
-        vacuum full pg_user_mapping, pg_foreign_server, pg_statistic"
+        vacuum full pg_user_mapping, pg_foreign_server, pg_trigger, pg_statistic"
     : >"$notes-orphans"
 }
 
 run_script() { # NAME TEXT
-    # COMMIT, because a transaction that the script leaves open would be rolled back without an error.
-    say "$2" | PGOPTIONS=$session_options PGDATABASE=$origin_database PGCLIENTENCODING=UTF8 \
+    # A transaction that is open at a \connect, or at the end, would be rolled back without an error.
+    say "$2" | sed -E 's/^[[:space:]]*\\(c|connect)[[:space:]]/commit; &/' | PGOPTIONS=$session_options PGDATABASE=$origin_database PGCLIENTENCODING=UTF8 \
         psql -Xqw -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -f - -c commit >/dev/null 2>"$notes-sql.log" ||
         refuse_clone "$1"
 }
@@ -186,6 +208,12 @@ mask_rows() {
         delete from pg_statistic_ext_data where current_setting('server_version_num')::int >= 150000;
         update pg_statistic_ext_data set stxdmcv = null;
         vacuum full"
+    # Not of parents, whose children can be foreign tables, as those of Spilo's server log are.
+    in_each_database "
+        select 'set search_path = pg_catalog, public' union all
+        select format('analyze %s', oid::regclass) from pg_class
+            where relkind in ('r', 'm') and not relhassubclass and relpersistence <> 't' \\gexec
+        "
     # A transaction that was running at the recovery target, or at a crash, leaves files that no table owns.
     in_each_database "
         select path from pg_database, format('base/%s/', oid) directory, pg_ls_dir(directory) file,

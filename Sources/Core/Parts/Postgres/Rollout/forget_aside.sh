@@ -14,6 +14,8 @@ name=${log##*/}
 [ -z "$log" ] || for old in "${log%/*}/${name%%.*}"*.aside-*; do
     [ ! -d "$old" ] || [ "$(readlink -f "$old")" = "$used" ] || set -- "$old" "$@"
 done
+# What a killed clone has left.
+[ ! -d "$data.clone" ] || set -- "$@" "$data.clone"
 [ $# -gt 0 ] || exit 0
 du -skc "$@" | tail -n 1 | cut -f 1
 # previous_data.sh ignores a directory without a control file, so it never brings back partly deleted data.

@@ -1,6 +1,8 @@
 # Renames the data of a member that is stopped, or deletes what a restore has left of it. After restored_data.sh.
 #
 #   [all [TIME DATA [BACKUP]]]   also data without a control file; what that restore has brought, or brings, stays
+# A clone that was killed has left its origin's unmasked rows, which its logs can quote.
+if [ -z "${USED_BY:-}" ] && [ -d "$data.clone" ]; then rm -rf "$notes-postgres.log" "$notes-sql.log" "$data.clone"; fi
 [ -s "$data/global/pg_control" ] || [ "${1:-}" = all ] || exit 0
 [ "$(ls -A "$data" 2>/dev/null)" ] || exit 0
 is_left=
