@@ -4,6 +4,8 @@ struct JobShell: Sendable {
     private let name: String
     private let shell: any NodeShell
     private let holder: any NodeHolder
+    /// Under the cluster's lock, everything that a command prints arrives as its errors (`Command.underLock`).
+    private var isLocked: Bool { shell is LockedWorld }
     /// The observation that the job was prepared from.
     let look: Look
 
@@ -119,7 +121,7 @@ struct JobShell: Sendable {
         do throws(NoAnswer) {
             let result = try await shell.perform(command, on: node)
             return result.succeeded
-                ? Outcome(word: "succeeded", output: result.output)
+                ? Outcome(word: "succeeded", output: isLocked ? result.errors : result.output)
                 : Outcome(word: "failed", reason: look.observed.redactor().redact(result.lastLine))
         } catch {
             return Outcome(word: "unknown", reason: error.text)

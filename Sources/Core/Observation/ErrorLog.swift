@@ -150,6 +150,8 @@ struct ErrorLog: Sendable {
         "during processing of request", "WARNING: Traceback",
         // etcd, about one client's connection.
         "\"rejected connection\"", "rejected connection on client endpoint",
+        // etcd, about each HTTP request with a client certificate, such as the controller's election, and one that has ended.
+        "ignoring common name in gRPC-gateway", "invalid Read on closed Body",
         // PgBouncer, about one client's connection or login.
         " C-0x", "server login failed", "TLS accept error", "tls_sbufio_",
         // HAProxy, while a backend has no member, when a member changes its role, and during a reload.

@@ -58,7 +58,7 @@ extension Watcher {
         else { return }
         let trouble: String? =
             if sight.level != nil {
-                "is not healthy"
+                "has a problem that matriarch status reports"
             } else if sight.state != .matches {
                 "has not applied this commit"
             } else {

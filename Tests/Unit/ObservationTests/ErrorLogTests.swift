@@ -30,6 +30,8 @@ struct ErrorLogTests {
             "ERROR C-0x55d0: shop/app@10.0.0.9:4711 password authentication failed",
             "ERROR: Failed to get list of machines", "INFO: a client got ERROR: no table",
             "WARNING: Traceback (most recent call last):",
+            #"{"level":"warn","caller":"auth/store.go:1175","msg":"ignoring common name in gRPC-gateway proxy request"}"#,
+            "2027/01/08 19:28:25 ERROR: Failed to decode request: http: invalid Read on closed Body",
             "[WARNING] (8) : Server pg_write/postgres-2 is DOWN, reason: Layer7 wrong status, code: 503",
         ])
     func harmless(line: String) {
