@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2015,SC2034,SC2154
+# shellcheck shell=sh disable=SC2015,SC2034,SC2089,SC2090,SC2154
 # The part of `restore` that makes a clone from the backups of another cluster, its origin.
 #
 # Standard input has shell assignments (CloneOrigin.swift). The origin's credentials are never written to a file.
