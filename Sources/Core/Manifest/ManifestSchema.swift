@@ -50,7 +50,7 @@ package enum ManifestSchema {
     }
 
     /// The keys that a complete manifest has to have. A base, and a manifest that extends another one, may lack them.
-    private static func requirements(of shape: Shape) -> JSONValue? {
+    static func requirements(of shape: Shape) -> JSONValue? {
         func oneOf(_ names: [String]) -> JSONValue {
             .object(["oneOf": .array(names.map { .object(["required": .strings([$0])]) })])
         }

@@ -5,7 +5,6 @@ import shlex
 import shutil
 import subprocess
 import tempfile
-import time
 import unittest
 
 from archive_lab import ArchiveCase, Member
@@ -47,7 +46,7 @@ ACCESS = """
     alter database shop set app.settings.jwt_secret = 'ACCESS-jwt';
     alter database shop set statement_timeout = '1ms';
     analyze auth.users"""
-MASK = "begin; update person set email = 'person' || id, note = null;\n\\connect other\nbegin; create table made ()"
+MASK = "begin; update person set email = 'person' || id, note = null; \\connect other\nbegin; create table made ()"
 EMPTY = "truncate session, login;"
 
 
@@ -65,7 +64,7 @@ class CloneTests(ArchiveCase):
                    # As pg_cron, which this machine lacks.
                    "create extension citext; update pg_extension set extname = 'pg_cron' where extname = 'citext';"
                    " create schema cron; create table cron.job_run_details as select 'eyJh.ACCESS-job.c' as command;"
-                   " create table cron.job as select true as active, 'call(eyJh.ACCESS-job.c)' as command; analyze cron.job")
+                   " create table cron.job as select true as active, 'call(eyJh.ACCESS-job.c)' as command; insert into cron.job_run_details table cron.job_run_details; analyze cron.job, cron.job_run_details")
         origin.answer("backup")
         origin.sql("\\c shop", ROWS, "begin; lock session; prepare transaction 'forgotten'")
         origin.sql("\\c shop", ACCESS)
@@ -119,15 +118,17 @@ class CloneTests(ArchiveCase):
                         "select ev_enabled from pg_rewrite where rulename = 'history'", "\\c other", "select count(*) from made")
         self.assertEqual(seen, ["60|person1", "0", "0", "t", "O", "0"])
 
-    def test_the_backups_of_earlier_data_expire_once_it_was_replaced_before_the_retention_period(self):
-        member = self.member("refreshed", "refreshed")
+    def test_the_backups_of_earlier_data_expire_with_their_last_object(self):
+        member, root = self.member("refreshed", "refreshed"), self.store.objects / "refreshed"
         member.data.mkdir()
-        places = ["9", "1-20200101T000000Z", "1-20200102T000000Z", time.strftime("1-%Y%m%dT%H%M%SZ", time.gmtime())]
-        (member.data / "backup_place").write_text(places[-1])
-        for place in places:
-            shutil.copytree(self.store.objects / "frozen" / self.place, self.store.objects / "refreshed" / place)
+        (member.data / "backup_place").write_text("1-20200301T000000Z")
+        # The current data, expired data, data that was in use until recently, and another cluster's directory.
+        days = {"1-20200301T000000Z": 30, "1-20200101T000000Z": 16, "2": 13, "2026/other/3": 30}
+        for place, age in days.items():
+            shutil.copytree(self.store.objects / "frozen" / self.place, root / place)
+            self.store.set_age(root / place, age * 86400)
         self.assertEqual(member.archive("expire_earlier_data")[::2], (0, ""))
-        self.assertEqual([place for place in places if any((self.store.objects / "refreshed" / place).rglob("*.lz4"))], places[2:])
+        self.assertEqual([place for place in days if not any((root / place).rglob("*.lz4"))], ["1-20200101T000000Z"])
 
     def test_a_failure_leaves_no_data_and_quotes_no_row(self):
         closed = "The clone stays closed, and its copy of the data was deleted, because "

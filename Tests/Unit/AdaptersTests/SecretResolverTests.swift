@@ -57,7 +57,8 @@ final class SecretResolverTests {
         #expect(
             await problem("A")
                 == "secret a: the environment variable A is not set, and there is no file shop.env;"
-                + " restore that file from your backup, or export the variable")
+                + " restore that file from your backup, run matriarch secrets --recover, or export the variable"
+        )
         try write("shop.env", Array("A=stored\nB=stored\nC=\n".utf8))
         let resolved = try await resolver(["B": "exported"])
             .resolve(["a": .environment("A"), "b": .environment("B")])

@@ -17,9 +17,12 @@ import Testing
         postgres:
           image: ghcr.io/zalando/spilo-17:4.0-p3
           updates: none
+          database: shop
+          replicas: 0
           configuration: { postgresql: { parameters: { work_mem: 8MB, jit: off } } }
         tls: { ca: managed }
         backups: none
+        haproxy: { image: "haproxy:3.2", nodes: [a] }
         services:
           web: { image: "nginx:1.27", node: a, command: [a, b], volumes: ["one:/data", "two:/logs"], dependsOn: [] }
         """
@@ -33,7 +36,7 @@ import Testing
         clone: { mask: sql/mask.sql }
         nodes: { a: { address: 10.0.0.1, privateAddress: 10.1.0.1 } }
         """
-    private static let staging = "\(head)Cluster\nname: staging\nextends: shop.yaml\n"
+    private static let staging = "\(head)Cluster\nname: staging\nextends: shop.yaml\nclone: {}\n"
     private static let moved = "nodes: { a: { address: 10.0.0.2 } }\n"
 
     private static func reader(_ changes: [String: String]) -> BaseReader {
@@ -106,7 +109,7 @@ import Testing
     func identity() {
         #expect(
             errors(Self.staging).first
-                == "own.yaml:4:10: error: nodes.a.address identifies the cluster in shop.yaml, and is not inherited; set it in this manifest"
+                == "own.yaml:4:10: error: nodes.a.address identifies the cluster in shop.yaml, and is not inherited; set it in this manifest, or remove its block with !reset"
         )
         #expect(decode("\(Self.head)Cluster\nextends: shop.yaml\n\(Self.moved)").clusters.isEmpty)
         #expect(
@@ -116,8 +119,16 @@ import Testing
         #expect(
             errors(Self.base + "\nsecretsFile: all.env")
                 == [
-                    "own.yaml:18:1: error: secretsFile identifies one cluster, so a base cannot have it; move it to that cluster's manifest"
+                    "own.yaml:21:1: error: secretsFile identifies one cluster, so a base cannot have it; move it to that cluster's manifest"
                 ])
+    }
+
+    /// Otherwise a copy of staging would be unmasked, or a production that extends staging would be disposable.
+    @Test("a manifest that extends a clone has to say whether it is one")
+    func clone() throws {
+        let text = Self.staging.replacing("clone: {}\n", with: "") + Self.moved
+        #expect(errors(text).first?.contains("clone identifies the cluster in shop.yaml") == true)
+        #expect(try cluster(text + "clone: !reset null").clone == nil)
     }
 
     @Test("a base cannot give every cluster the same secret unless it says so")
@@ -135,16 +146,16 @@ import Testing
                 Self.shop,
                 [
                     path: Self.base.replacing(
-                        "updates: none", with: "updates: none\n  replicas: many")
+                        "replicas: 0", with: "replicas: many")
                 ]
             )
             .map { $0.prefix(74) } == [
-                "../common/base.yaml:13:13: error: postgres.replicas is the string \"many\"; "
+                "../common/base.yaml:14:13: error: postgres.replicas is the string \"many\"; "
             ])
         let found = errors(
             Self.shop, [path: Self.base.replacing("node: a, command", with: "node: b, command")])
         #expect(
-            found.count == 1 && found[0].hasPrefix("../common/base.yaml:17:")
+            found.count == 1 && found[0].hasPrefix("../common/base.yaml:20:")
                 && found[0].contains("(as inherited by own.yaml)"))
         #expect(
             decode(Self.shop + "\npoolr: !reset null").problems.map(\.description).contains(

@@ -94,18 +94,22 @@ private struct Comparison {
             #expect(schema["$ref"] == .string("#/definitions/\(name)"))
             return
         }
-        for other in [value] + Self.replacements { try compare(shape, schema, other, path: path) }
+        // The schema has the required keys in a tree of their own, which does not apply to a base.
+        let complete = JSONValue.object([
+            "allOf": .array([schema, ManifestSchema.requirements(of: shape) ?? .bool(true)])
+        ])
+        for other in [value] + Self.replacements { try compare(shape, complete, other, path: path) }
         switch shape {
         case .object(let object):
             let fields = value.object ?? [:]
             for key in object.keys {
                 var without = fields
                 guard let inner = without.removeValue(forKey: key.name) else { continue }
-                try compare(shape, schema, .object(without), path: "\(path) but \(key.name)")
+                try compare(shape, complete, .object(without), path: "\(path) but \(key.name)")
                 if let old = key.alias?.old {
                     for others in [without, fields] {
                         let aliased = others.merging([old: inner]) { _, new in new }
-                        try compare(shape, schema, .object(aliased), path: "\(path) with \(old)")
+                        try compare(shape, complete, .object(aliased), path: "\(path) with \(old)")
                     }
                 }
                 let part = schema["properties"]?[key.name] ?? .null
@@ -114,14 +118,14 @@ private struct Comparison {
             }
             for name in ["unknown", "x-1", "node", "env", "path"] {
                 let more = fields.merging([name: .string("a")]) { old, _ in old }
-                try compare(shape, schema, .object(more), path: "\(path) and \(name)")
+                try compare(shape, complete, .object(more), path: "\(path) and \(name)")
             }
         case .map(_, let inner, _):
             let part = schema["additionalProperties"] ?? .null
             for (name, value) in value.object ?? [:] {
                 try visit(inner, part, value, path: "\(path).\(name)")
                 for other in Self.replacements.compactMap(\.string) {
-                    try compare(shape, schema, .object([other: value]), path: path)
+                    try compare(shape, complete, .object([other: value]), path: path)
                 }
             }
         case .list(let inner, _):

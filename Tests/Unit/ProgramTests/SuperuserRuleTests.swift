@@ -40,10 +40,10 @@ struct SuperuserRuleTests {
             "activity.sh", "catalog.sh", "TestRow.swift", "load_settings.py",
             "restored_table.sh", "check_pages.sh", "workload.sh",
         ]
-        // These log in as PgBouncer's roles or as the replication user, or are the user's own session.
+        // These log in as PgBouncer's roles or as the replication user, or are the user's own session or masking script.
         let exempt: Set = [
             "pooler_status.sh", "pooler_hold.sh", "PoolerText.swift", "LeaderAccess.swift",
-            "InsideCommands.swift", "pooler_route.sh",
+            "InsideCommands.swift", "pooler_route.sh", "restore_clone.sh",
         ]
         var count = 0
         for source in try sources() where !exempt.contains(source.name) {
@@ -75,11 +75,11 @@ struct SuperuserRuleTests {
             }
         }
         // The target schema of CREATE EXTENSION, a setting of Realtime's own sessions, and REFRESH MATERIALIZED VIEW,
-        // which runs as the view's owner. The others are a remedy's text, and a setting that is only copied.
+        // VACUUM and ANALYZE, which run as the relation's owner. The others are a remedy's text, and a setting that is only copied.
         #expect(
             found.sorted() == [
                 "CatalogTasks.swift", "MigrationPreflight.swift", "SupabaseDefaults.swift",
-                "migration_copy.py", "migration_load.py",
+                "migration_copy.py", "migration_load.py", "restore_clone.sh", "restore_clone.sh",
             ])
     }
 }

@@ -4,7 +4,7 @@ import LibYAML
 struct InheritedIdentity {
     /// The keys that an extending manifest has to set itself, if it keeps their block. `*` is any name.
     private static let restated = paths([
-        "name", "nodes.*.address", "backups.storage.s3.bucket", "supabase.publicURL",
+        "name", "nodes.*.address", "backups.storage.s3.bucket", "supabase.publicURL", "clone",
         "supabase.storage.environment.GLOBAL_S3_BUCKET",
         "supabase.storage.environment.STORAGE_S3_BUCKET", "supabase.storage.environment.TENANT_ID",
     ])
@@ -56,13 +56,14 @@ struct InheritedIdentity {
             Problem(
                 file, own.root[Inheritance.key].mark,
                 "\($0.path) identifies the cluster in \($0.view.mark.file ?? file), and is not inherited",
-                hint: own.isBase ? "extend a base instead" : "set it in this manifest")
+                hint: own.isBase
+                    ? "extend a base instead"
+                    : "set it in this manifest, or remove its block with !reset")
         }
     }
 
     func problems(ofBase base: YAMLNode, file: String) -> [Problem] {
-        // The copy of a clone is masked too, but a base would make every cluster disposable.
-        let keys = (Self.restated + Self.omitted + [["clone"]]).flatMap(base.root.values).map {
+        let keys = (Self.restated + Self.omitted).flatMap(base.root.values).map {
             Problem(
                 file, $0.view.keyMark,
                 "\($0.path) identifies one cluster, so a base cannot have it",

@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2015,SC2034,SC2089,SC2090,SC2154
+# shellcheck shell=sh disable=SC2015,SC2034,SC2089,SC2090,SC2154,SC3012
 # The part of `restore` that makes a clone from the backups of another cluster, its origin.
 #
 # Standard input has shell assignments (CloneOrigin.swift). The origin's credentials are never written to a file.
@@ -54,15 +54,16 @@ clone() { # TIME|latest [DATA [BACKUP]]
     report
 }
 
-# Each refresh archives to a new place, whose name has the time at which it replaced the one before.
+# Each refresh archives to a new place. An earlier one goes once its last backup and WAL file have expired.
 expire_earlier_data() { everywhere expire_places || give_up; }
 
 expire_places() {
-    all=$(places) || return
-    limit=$(date -u -d "$(setting KEEP_DAYS) days ago" +%Y%m%dT%H%M%SZ) && own=$(own_place) || return
-    for place in $(say "$all" | sort -t - -k 2 | awk -F - -v limit="$limit" '
-        earlier && $2 != "" && $2 < limit { print earlier; earlier = "" } { earlier = earlier " " $0 }'); do
-        [ "$place" = "$own" ] || walg 0 delete everything FORCE --confirm || return
+    all=$(places) && own=$(own_place) && limit=$(date -u -d "$(setting KEEP_DAYS) days ago" +%F) || return
+    for place in $all; do
+        [ "$place" != "$own" ] || continue
+        objects=$(walg 60 st ls basebackups_005/ && walg 1800 st ls wal_005/) || return
+        last=$(say "$objects" | awk '$1 == "obj" && $3 > last { last = $3 } END { print last }')
+        [ -z "$last" ] || [ ! "$last" \< "$limit" ] || walg 0 delete everything FORCE --confirm || return
     done
     forget
 }
@@ -160,7 +161,8 @@ remove_origin_access() {
             where tgfoid = to_regproc('supabase_functions.http_request') and tgparentid = 0 \\gexec
         select coalesce(array_agg(oid), '{}') as supabase from pg_class
             where relnamespace = to_regnamespace('auth') and relowner = to_regrole('supabase_auth_admin')
-            and relname in ('users', 'sessions', 'refresh_tokens', 'one_time_tokens', 'flow_state', 'mfa_factors')
+            and relname in ('users', 'sessions', 'refresh_tokens', 'one_time_tokens', 'flow_state', 'mfa_factors',
+                'mfa_challenges')
             and relkind = 'r' \\gset
         select format('delete from %s', oid::regclass) from pg_class
             where oid = any (:'supabase') and relname <> 'users' \\gexec
@@ -169,7 +171,8 @@ remove_origin_access() {
             and attname ~ '^encrypted_password\$|_token(_new|_current)?\$' group by attrelid \\gexec
         delete from pg_statistic where starelid = any (:'supabase') or starelid in ('pg_authid'::regclass,
             'pg_subscription'::regclass, 'pg_db_role_setting'::regclass, 'pg_user_mapping'::regclass,
-            'pg_foreign_server'::regclass, 'pg_trigger'::regclass, to_regclass('cron.job'));
+            'pg_foreign_server'::regclass, 'pg_trigger'::regclass, to_regclass('cron.job'),
+            to_regclass('cron.job_run_details'));
         select format('vacuum full %s', unnest(:'supabase'::regclass[])) \\gexec
         vacuum full pg_user_mapping, pg_foreign_server, pg_trigger, pg_statistic"
     : >"$notes-orphans"
@@ -177,7 +180,8 @@ remove_origin_access() {
 
 run_script() { # NAME TEXT
     # A transaction that is open at a \connect, or at the end, would be rolled back without an error.
-    say "$2" | sed -E 's/^[[:space:]]*\\(c|connect)[[:space:]]/commit; &/' | PGOPTIONS=$session_options PGDATABASE=$origin_database PGCLIENTENCODING=UTF8 \
+    say "$2" | sed -E 's/(^|;)[[:space:]]*\\(c|connect)([[:space:]]|$)/\1 commit; \\\2\3/' |
+        PGOPTIONS=$session_options PGDATABASE=$origin_database PGCLIENTENCODING=UTF8 \
         psql -Xqw -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -f - -c commit >/dev/null 2>"$notes-sql.log" ||
         refuse_clone "$1"
 }

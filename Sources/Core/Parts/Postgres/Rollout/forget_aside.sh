@@ -15,7 +15,7 @@ name=${log##*/}
     [ ! -d "$old" ] || [ "$(readlink -f "$old")" = "$used" ] || set -- "$old" "$@"
 done
 # What a killed clone has left.
-[ ! -d "$data.clone" ] || set -- "$@" "$data.clone"
+[ ! -d "$data.clone" ] || { rm -f "${data%/*}/backup-postgres.log" "${data%/*}/backup-sql.log" && set -- "$@" "$data.clone"; }
 [ $# -gt 0 ] || exit 0
 du -skc "$@" | tail -n 1 | cut -f 1
 # previous_data.sh ignores a directory without a control file, so it never brings back partly deleted data.
