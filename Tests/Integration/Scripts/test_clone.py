@@ -44,7 +44,7 @@ ACCESS = """
     alter table auth.users owner to supabase_auth_admin;
     alter table auth.refresh_tokens owner to supabase_auth_admin;
     alter database shop set app.settings.jwt_secret = 'ACCESS-jwt';
-    alter database shop set statement_timeout = '1ms';
+    alter database shop set default_transaction_read_only = on;
     analyze auth.users"""
 MASK = "begin; update person set email = 'person' || id, note = null; \\connect other\nbegin; create table made ()"
 EMPTY = "truncate session, login;"
@@ -102,7 +102,7 @@ class CloneTests(ArchiveCase):
         self.assertNotEqual(self.files_with("PLANTED-", member), [])
         seen = self.ask(
             member, "select rolpassword is null from pg_authid where rolname = 'app'", "select active from cron.job",
-            "select subenabled from pg_subscription", "\\c staging", "set statement_timeout = 0", "select count(*) from person",
+            "select subenabled from pg_subscription", "\\c staging", "select count(*) from person",
             "select srvoptions from pg_foreign_server", "table auth.users", "select count(*) from auth.refresh_tokens",
             "select tgenabled from pg_trigger where tgname = 'audit'", "show wal_level")
         self.assertEqual(seen, ["t", "f", "f", "60", "{host=billing}", "a@example.com||", "0", "O", "replica"])
@@ -112,7 +112,7 @@ class CloneTests(ArchiveCase):
         member, status, error = self.clone("masked", MASK, EMPTY)
         self.assertEqual((status, error), (0, ""))
         self.assertEqual(self.files_with("PLANTED-", member), [])
-        seen = self.ask(member, "\\c staging", "set statement_timeout = 0", "select count(*), min(email) from second",
+        seen = self.ask(member, "\\c staging", "select count(*), min(email) from second",
                         "select count(*) from audit", "select count(*) from session",
                         "select count(*) > 0 from pg_stats where tablename = 'person'",
                         "select ev_enabled from pg_rewrite where rulename = 'history'", "\\c other", "select count(*) from made")
