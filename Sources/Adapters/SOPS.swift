@@ -9,6 +9,9 @@ package struct SOPS {
         package var description: String
     }
 
+    private static let damaged =
+        "it was changed without sops, as by a merge; restore it from git's history"
+
     private let environment: [String: String]
 
     /// - Parameter environment: tells `sops` where the age key is.
@@ -111,6 +114,7 @@ package struct SOPS {
             else {
                 throw Failure(description: "\(failing): \(problem.found); \(problem.advice)")
             }
+            let advice = line?.hasPrefix("MAC mismatch") == true ? Self.damaged : advice
             throw Failure(
                 description:
                     "\(failing) (sops: \(said.joined(separator: ": ").prefix(200))); \(advice)")

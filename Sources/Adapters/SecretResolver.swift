@@ -124,9 +124,9 @@ package struct SecretResolver: Sendable {
     private func stored(for sources: [SecretName: SecretSource], decrypts: Bool = true)
         -> StoredVariables
     {
-        let isNeeded = sources.values.contains { $0.variable != nil }
-        return StoredVariables(
-            path: isNeeded ? secretsFile : nil, in: folder, isUnattended: isUnattended,
+        StoredVariables(
+            sources.values.compactMap(\.variable), path: secretsFile, in: folder,
+            isUnattended: isUnattended,
             sops: decrypts ? SOPS(environment: environment) : nil)
     }
 

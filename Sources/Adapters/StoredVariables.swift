@@ -13,17 +13,19 @@ struct StoredVariables {
     private(set) var whyNotDecrypted: String?
 
     /// - Parameters:
+    ///   - variables: those that are needed. Without any, the file is not read.
     ///   - path: relative to `folder`; `nil` if the manifest names no file.
     ///   - isUnattended: reads only a regular file, and contacts no key service.
     ///   - sops: `nil` leaves an encrypted file unread.
-    init(path: String?, in folder: String, isUnattended: Bool, sops: SOPS?) {
-        self.path = path
-        guard let path else { return }
+    init(_ variables: [String], path: String?, in folder: String, isUnattended: Bool, sops: SOPS?) {
+        self.path = variables.isEmpty ? nil : path
+        guard let path = self.path else { return }
         let read = SecretFile.read(
             path, in: folder, limit: 4 * SecretsFile.maximumBytes, allowsPipes: !isUnattended)
         switch read.content {
         case .success(let bytes):
             if let encrypted = SOPSFile(bytes) {
+                problem = encrypted.exposure(of: variables).map { "\(path) \($0)" }
                 decrypt(encrypted, at: path, isUnattended: isUnattended, with: sops)
                 return
             }

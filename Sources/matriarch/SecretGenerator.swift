@@ -36,6 +36,7 @@ struct SecretGenerator {
         let hidden = countsExported ? [] : Set(sources.values.compactMap(\.variable))
         let environment = SSHUser.current().facts.environment.filter { !hidden.contains($0.key) }
         let found = await entry.resolver(environment: environment).survey(sources)
+        if let problem = found.fileProblem { throw Failure(problem.safeForTerminal) }
         Console.warn(found.warnings)
         var outcome = Outcome(problems: found.problems(besides: found.absent))
         var (known, new) = (found.secrets, [SecretSource: Secret]())

@@ -25,7 +25,9 @@ package struct SOPSFile: Sendable {
     /// The keys above a variable: `stringData` in a Kubernetes Secret, and none in any other file.
     package let section: [String]
     /// The variables whose values are encrypted.
-    package let encryptedVariables: Set<String>
+    package var encryptedVariables: Set<String> { Set(isEncrypted.filter(\.value).keys) }
+    /// For each variable that has a value. A rule such as `encrypted_regex` leaves some in plain text.
+    private let isEncrypted: [String: Bool]
 
     /// The problem of a file in plain text under the name of an encrypted one, which people would commit.
     package static let notEncrypted = SecretsFile.Malformed(
@@ -55,8 +57,7 @@ package struct SOPSFile: Sendable {
                 pair[0].hasPrefix("sops_")
                     && Self.keyServices.contains { pair[0].contains("_\($0)_") }
             }
-            encryptedVariables = Set(
-                pairs.filter { $0[1].hasPrefix(Self.marker) }.map { String($0[0]) })
+            isEncrypted = Self.encryption(of: pairs.map { (String($0[0]), String($0[1])) })
             return
         }
         guard let root = YAMLStream.parse(bytes).documents.first?.root,
@@ -70,10 +71,26 @@ package struct SOPSFile: Sendable {
             Self.keyServices.contains($0.key.lowercased()) && !$0.view.items.isEmpty
         }
         section = root["apiVersion"].isPresent && root["metadata"].isMapping ? ["stringData"] : []
-        encryptedVariables = Set(
-            section.reduce(root) { $0[$1] }.entries.filter {
-                $0.view.text?.hasPrefix(Self.marker) == true
-            }.map(\.key))
+        let entries =
+            section.isEmpty ? root.entries : root["data"].entries + root["stringData"].entries
+        isEncrypted = Self.encryption(of: entries.map { ($0.key, $0.view.text ?? "") })
+    }
+
+    private static func encryption(of values: [(String, String)]) -> [String: Bool] {
+        Dictionary(values.filter { !$1.isEmpty }.map { (variable($0), $1.hasPrefix(marker)) }) {
+            $0 && $1
+        }
+    }
+
+    /// `sops` keeps the `export` of a converted secrets file as a part of the key.
+    private static func variable(_ key: String) -> String { String(key.trimmingPrefix("export ")) }
+
+    /// The problem if the file has any of these variables in plain text, as a clause that follows its name.
+    package func exposure(of variables: some Sequence<String>) -> String? {
+        let plain = Set(variables.filter { isEncrypted[$0] == false }).sorted()
+        return plain.isEmpty
+            ? nil
+            : "has \(plain.abridged) in plain text; encrypt it again with sops --encrypted-regex '.*', and rotate any secret that was committed"
     }
 
     /// The variables in what `sops decrypt` has printed as JSON.
@@ -91,7 +108,8 @@ package struct SOPSFile: Sendable {
                 values[name] = Secret(text ?? "")
             }
         }
-        for (name, value) in section.isEmpty ? top : root["stringData"]?.object ?? [:] {
+        for (key, value) in section.isEmpty ? top : root["stringData"]?.object ?? [:] {
+            let name = Self.variable(key)
             switch value {
             case .string(let text): values[name] = Secret(text)
             case .int, .bool: values[name] = Secret(value.canonicalText)

@@ -43,6 +43,20 @@ import Testing
                 + "does not exist (as clusters/absent.yaml)\n")
     }
 
+    /// A rule for Kubernetes Secrets left a converted file in plain text, and every command accepted it.
+    @Test("a SOPS file with a secret in plain text is refused", .enabled(if: hasSOPS, "needs sops"))
+    func plainText() throws {
+        let output = try run(
+            Self.withKey + """
+                echo 'export STAGING_APP_PASSWORD=one' |
+                    sops encrypt --encrypted-regex data --input-type dotenv --filename-override clusters/staging.sops.yaml >clusters/staging.sops.yaml
+                for command in 'validate --strict' secrets plan; do
+                    matriarch $command clusters/staging.yaml >../said 2>&1 || tr -s ' \\n' ' ' <../said | grep -c 'has STAGING_APP_PASSWORD in plain text'
+                done
+                """)
+        #expect(output == "1\n1\n1\n")
+    }
+
     @Test("a plan host gets the base on standard input")
     func standardInput() throws {
         let output = try run(
