@@ -116,7 +116,7 @@ private final class ProcedureDisplay: ProcedureUser {
                 String(decoding: result.errors, as: UTF8.self).linesSafeForTerminal, to: .errors)
         case .waitingForLock(let wait):
             Console.write(waiting.withLock { $0.line(for: wait) } ?? "", to: .errors)
-        case .messages(let lines): Console.complain(lines)
+        case .messages(let lines): Console.complain(lines.map(operation.manifest.typed))
         case .comparison(let copies, let look):
             Console.show(copies.text(look, operation.color.style(of: .output)))
         case .waiting(let transition): Console.waits(entry.desired.name, for: transition)

@@ -78,7 +78,8 @@ extension Goal {
         case .restored:
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .ask, restore: .proceed),
-                starts: .everything, accepts: [.outage], replacesData: true)
+                starts: .everything, accepts: [.outage], replacesData: true,
+                resumingCommand: "the same restore")
         case .restoreUndone:
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .ask, restore: .proceed),

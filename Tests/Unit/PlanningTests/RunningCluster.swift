@@ -82,7 +82,7 @@ final class RunningCluster {
         return saved
     }
 
-    private static func emptyServers(_ nodes: [Node]) -> Observed {
+    static func emptyServers(_ nodes: [Node]) -> Observed {
         var observed = Observed(empty: nodes)
         observed.nodes = observed.nodes.mapValues { $0.map { withDisks($0) } }
         return observed

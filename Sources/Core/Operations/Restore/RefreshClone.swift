@@ -5,14 +5,17 @@ package struct RefreshClone: Sendable {
     package init(_ request: RestoreProcedure.Request) { self.request = request }
 
     package func run(by runner: OperationRunner) async throws {
+        let before = try await runner.observe().observed.backups?.current?.name
         try await runner.run(RestoreProcedure(request))
         guard !request.isDryRun else { return }
         // The restored data lacks the clone's declared roles, and its services have not been created yet.
         try await runner.reach(.manifest)
-        guard runner.desired.clone != nil else { return }
+        guard request.origin?.deletesPreviousData == true else { return }
+        let look = try await runner.observe()
+        // Only the plan of a restore announces the deletion.
+        guard let current = look.observed.backups?.current?.name, current != before else { return }
         // A scheduled refresh would otherwise fill the disks and the bucket, and keep what an earlier script did not mask.
         try await ForgetOldData().run(by: runner)
-        let look = try await runner.observe()
         let (node, command) = try Backups.expireEarlierData(in: look)
         await runner.attempt(
             command, on: node, in: look,

@@ -4,6 +4,12 @@ extension Checks {
     /// What is said beside `backups`, and does nothing there or harm.
     mutating func backups() {
         refuseSchedulesThatNeverRun()
+        if desired.clone != nil, !desired.hasBackups {
+            error(
+                root["clone"].keyMark,
+                "a clone needs a backups block, whose program restores its data",
+                hint: "give it a bucket, S3 credentials and an encryption key of its own")
+        }
         guard root["backups"].isMapping else { return refuseBackupCommands() }
         let stores = [root["backups"]["storage"]] + root["backups"]["additionalStorage"].items
         for (index, store) in stores.enumerated() where store.isMapping {

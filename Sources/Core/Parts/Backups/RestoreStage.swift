@@ -39,14 +39,17 @@ struct RestoreStage: Stage {
             member: first.name, to: restore.target, from: restore.source, origin: restore.origin,
             backup: restore.backup)
         order.after += updatePrograms(of: members, for: data)
-        order.after = saveLogins(on: first.name, after: order.after)
+        order.after = saveLogins(on: first.name, isClone: restore.origin != nil, after: order.after)
         order.after += draft.recordRestore(
             of: members, marksData: !restore.isUndo, after: order.after)
         order.stop(
             members.puttingLast { $0.name == leader },
             while: .allStops(isLed: leader != nil), because: "its data will be replaced")
         order.setAside(
-            members, for: data, because: "the current data is kept in data.aside-…")
+            members, for: data,
+            because: restore.origin?.deletesPreviousData == true
+                ? "once the new data is healthy, the current data and all data.aside-… directories are deleted, as are the expired backups of earlier data"
+                : "the current data is kept in data.aside-…")
         order.run(
             "restore:\(first.name)", data,
             because: [
@@ -191,8 +194,10 @@ struct RestoreStage: Stage {
     }
 
     /// - Returns: the steps that come before the first member stops.
-    private func saveLogins(on member: MemberName, after: [StepID]) -> [StepID] {
+    private func saveLogins(on member: MemberName, isClone: Bool, after: [StepID]) -> [StepID] {
         guard situation.health.leader != nil else {
+            // A clone loses all passwords of its backup in any case.
+            guard !isClone else { return after }
             draft.advise(
                 code: .restoreLoginsUnknown,
                 "there is no leader, so the current roles and passwords cannot be saved. The restore will"

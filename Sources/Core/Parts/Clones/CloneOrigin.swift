@@ -96,6 +96,9 @@ package struct CloneOrigin: Hashable, Sendable {
             .sorted()
     }
 
+    /// Whether the manifest declares the cluster as disposable.
+    var deletesPreviousData: Bool { clone != nil }
+
     /// What happens to the data before anybody can log in, for the plan.
     var preparations: [String] {
         let emptied = clone?.emptiedTables ?? []

@@ -18,7 +18,7 @@ choose() { # TIME|latest [DATA [BACKUP]]
     esac
     systems=$(say "$all" | sed 's/-.*//' | sort -u)
     case $systems in *"
-"*) fail target "The store has backups of several databases; name whose you mean: $(say "$systems" | paste -sd ' ' -)." ;;
+"*) fail target "The store has backups of several databases; choose one with --from: $(say "$all" | paste -sd ' ' -)." ;;
     esac
     # A restore test that is refused leaves its result here.
     place=$(say "$all" | head -n 1)
