@@ -12,12 +12,12 @@ enum ManifestShape {
                     "What this document declares: a cluster, or settings for the clusters that extend it."
                 ),
                 Key(
+                    "name", .name, isRequired: true,
+                    "The name of the cluster, which is also its Patroni scope."),
+                Key(
                     Inheritance.key, .text(.localPath),
                     "A base or another cluster's manifest in the same repository, whose keys this manifest inherits."
                 ),
-                Key(
-                    "name", .name, isRequired: true,
-                    "The name of the cluster, which is also its Patroni scope."),
                 Key(
                     "project", .object(project),
                     "The Docker Compose project, which is the same on every node."),

@@ -61,8 +61,7 @@ extension Desired {
         let shared = sharedSecrets.union(components.all.flatMap(\.publicFiles.keys))
         return secrets.filter { !shared.contains($0.key) }.mapValues {
             guard case .file(let path) = $0 else { return $0 }
-            let parts = path.split(separator: "/").filter { $0 != "." }
-            return .file((path.hasPrefix("/") ? "/" : "") + parts.joined(separator: "/"))
+            return .file(RelativePath.normalized(path))
         }
     }
 }

@@ -21,7 +21,7 @@ import Testing
           replicas: 0
           configuration: { postgresql: { parameters: { work_mem: 8MB, jit: off } } }
         tls: { ca: managed }
-        backups: none
+        backups: { storage: { s3: {}, iamRole: true }, encryption: none }
         haproxy: { image: "haproxy:3.2", nodes: [a] }
         services:
           web: { image: "nginx:1.27", node: a, command: [a, b], volumes: ["one:/data", "two:/logs"], dependsOn: [] }
@@ -34,9 +34,11 @@ import Testing
         dnsName: db.shop.example
         secrets: { replication: { file: replication } }
         clone: { mask: sql/mask.sql }
+        backups: { storage: { s3: { bucket: shop } } }
         nodes: { a: { address: 10.0.0.1, privateAddress: 10.1.0.1 } }
         """
-    private static let staging = "\(head)Cluster\nname: staging\nextends: shop.yaml\nclone: {}\n"
+    private static let staging =
+        "\(head)Cluster\nname: staging\nextends: shop.yaml\nclone: {}\nbackups: { storage: { s3: { bucket: staging } } }\n"
     private static let moved = "nodes: { a: { address: 10.0.0.2 } }\n"
 
     private static func reader(_ changes: [String: String]) -> BaseReader {
@@ -159,7 +161,7 @@ import Testing
                 && found[0].contains("(as inherited by own.yaml)"))
         #expect(
             decode(Self.shop + "\npoolr: !reset null").problems.map(\.description).contains(
-                "own.yaml:10:1: warning: poolr is reset, but no such key is inherited; correct or remove the key"
+                "own.yaml:11:1: warning: poolr is reset, but no such key is inherited; correct or remove the key"
             ))
     }
 

@@ -73,7 +73,9 @@ struct ManifestMerge {
     {
         func identity(_ item: YAMLNode) -> String {
             let mount = key == "volumes" ? item.root.text.flatMap(VolumeMount.init(written:)) : nil
-            return mount?.target ?? item.json.canonicalText
+            let port =
+                key == "ports" ? item.root.text.map { String($0.replacing("/tcp", with: "")) } : nil
+            return mount?.target ?? port ?? item.json.canonicalText
         }
         var positions = Dictionary(inherited.map(identity).enumerated().map { ($1, $0) }) {
             first, _ in first
