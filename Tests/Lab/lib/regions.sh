@@ -33,6 +33,7 @@ public_network_down() {
 delay() {
     local times=${1:-} operator=0 options=() paths=() pair one other index=0 server trips
     [ "$times" != off ] || { delay_off; return; }
+    [ "$times" != sites ] || { delay_sites "${2:-}"; return; }
     [[ $times =~ ^[0-9]+,[0-9]+,[0-9]+$ ]] || usage "lab delay 30,100,150 [--operator MS] [--loss PERCENT] [--mtu BYTES]"
     shift
     while [ $# -gt 0 ]; do
@@ -53,18 +54,37 @@ delay() {
     # This machine's own packets do not pass the device, so the answers take the whole round trip.
     for server in $FAR_SERVERS; do paths+=("$(address_of "$server"),$PUBLIC.1,$operator"); done
     [ -e /sys/class/net/$PUBLIC_BRIDGE ] || die "the servers are not up (lab up regions)"
-    delay_stop
-    if [ ! -e /sys/class/net/$DELAY_DEVICE ]; then
-        ip tuntap add $DELAY_DEVICE mode tap
-        ip link set $DELAY_DEVICE master $PUBLIC_BRIDGE txqueuelen 10000 up
-        bridge link set dev $DELAY_DEVICE learning off flood off
-    fi
-    setsid nice -n -10 "$PYTHON" "$LAB/lib/delay.py" $DELAY_DEVICE "${paths[@]}" "${options[@]}" \
-        </dev/null >"$HOME_DIR/delay.log" 2>&1 9>&- &
-    echo $! >"$HOME_DIR/delay.pid"
-    wait_until 10 "the program that delays packets" grep -qx 1 /sys/class/net/$DELAY_DEVICE/carrier
+    delay_start $PUBLIC_BRIDGE "${paths[@]}" "${options[@]}"
     for server in $FAR_SERVERS; do delay_attach "$server"; done
     say "round trips: $times ms between the servers, $operator ms from here"
+}
+
+# A server that boots has no delay until this command is repeated.
+delay_sites() {
+    local paths=() far server bridge
+    [[ $1 =~ ^[0-9]+$ ]] || usage "lab delay sites MS"
+    far=$(address_of hil-1)
+    for server in node-1 node-2 node-3; do
+        paths+=("$far,$(address_of $server),$((10#$1 * 5))e-1" "$(address_of $server),$far,$((10#$1 * 5))e-1")
+    done
+    bridge=$(basename "$(readlink "/sys/class/net/$(interface_of hil-1)/master")")
+    delay_off
+    delay_start "$bridge" "${paths[@]}"
+    for server in node-1 node-2 node-3; do
+        delay_redirect $server "$far"
+    done
+    delay_redirect hil-1 "$(address_of node-1)" "$(address_of node-2)" "$(address_of node-3)"
+    say "round trip: $1 ms between hil-1 and the other servers"
+}
+
+delay_start() { # BRIDGE ARGUMENT…
+    delay_stop
+    [ -e /sys/class/net/$DELAY_DEVICE ] || ip tuntap add $DELAY_DEVICE mode tap
+    ip link set $DELAY_DEVICE master "$1" txqueuelen 10000 up
+    bridge link set dev $DELAY_DEVICE learning off flood off
+    setsid nice -n -10 "$PYTHON" "$LAB/lib/delay.py" $DELAY_DEVICE "${@:2}" </dev/null >"$HOME_DIR/delay.log" 2>&1 9>&- &
+    echo $! >"$HOME_DIR/delay.pid"
+    wait_until 10 "the program that delays packets" grep -qx 1 /sys/class/net/$DELAY_DEVICE/carrier
 }
 
 # The machine's end of a server's network interface. Each boot creates a new one.
@@ -75,13 +95,17 @@ interface_of() {
 }
 
 delay_attach() {
+    if is_far "$1"; then delay_redirect "$1" $PUBLIC.{1,11,12,13}; fi
+}
+
+delay_redirect() { # SERVER DESTINATION…
     local interface peer
-    if ! is_far "$1" || ! runs "$1" || [ ! -e /sys/class/net/$DELAY_DEVICE ]; then return; fi
+    if ! runs "$1" || [ ! -e /sys/class/net/$DELAY_DEVICE ]; then return; fi
     interface=$(interface_of "$1")
     ! tc qdisc show dev "$interface" | grep -q ingress || return 0
     tc qdisc add dev "$interface" ingress
-    for peer in 1 11 12 13; do
-        tc filter add dev "$interface" ingress protocol ip u32 match ip dst $PUBLIC.$peer/32 \
+    for peer in "${@:2}"; do
+        tc filter add dev "$interface" ingress protocol ip u32 match ip dst "$peer/32" \
             action mirred egress redirect dev $DELAY_DEVICE
     done
 }
@@ -98,7 +122,7 @@ delay_stop() {
 delay_off() {
     local server
     [ -e /sys/class/net/$DELAY_DEVICE ] || return 0
-    for server in $FAR_SERVERS; do
+    for server in $FAR_SERVERS hil-1 node-1 node-2 node-3; do
         if runs "$server"; then tc qdisc del dev "$(interface_of "$server")" ingress 2>/dev/null || true; fi
     done
     delay_stop
