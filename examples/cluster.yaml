@@ -364,6 +364,14 @@ monitoring:
 #   empty: [sessions, audit.log]          # optional; tables that lose their rows
 #   mask: mask.sql                        # optional; an SQL script, relative to this file
 
+# Optional. Pairs this cluster with a standby at a second site, which has its own manifest. See docs/sites.md.
+# sites:
+#   identity: shop                        # the name of the cluster that had the data first; it never changes
+#   primary: shop                         # the site that accepts writes; changing it plans a switch
+#   manifests: { shop: cluster.yaml, west: west.yaml }
+#   streaming: true                       # optional; with false, the standby follows only the WAL archive
+#   delay: 1h                             # optional; how long the standby waits before it replays a commit
+
 # Optional, and only needed while `matriarch migrate` moves an existing database into this cluster. See
 # docs/migrate.md.
 # migration:

@@ -126,6 +126,9 @@ private final class ProcedureDisplay: ProcedureUser {
     func reach(_ step: ProcedureGoal) async throws {
         var (operation, entry) = (operation, entry)
         if step.isConfirmed { operation.consent.yes = true }
+        for index in operation.consent.accept.indices {
+            operation.consent.accept[index].hazards.subtract(step.withheld)
+        }
         entry.desired = step.desired ?? entry.desired
         let policy = step.goal.policy
         let secrets = policy.secrets == .all ? try await entry.secrets() : step.secrets

@@ -17,6 +17,8 @@ struct ManifestFiles {
         var bytes: [UInt8] = []
         /// The claims of the clusters in its directory; `nil` if only its own file was read.
         var secretOwners: SecretOwners?
+        /// Whether the command was also given the manifest of its other site.
+        var isListedWithOtherSite = false
     }
 
     private(set) var entries: [Entry] = []
@@ -145,6 +147,7 @@ extension Desired {
                 ? path : "\(folder)/\(path)"
         }
         var result = self
+        result.otherSite = otherSite?.resolved(in: folder, readsFiles: readsFiles)
         for index in result.nodes.indices {
             if readsFiles, let file = nodes[index].ssh.knownHosts {
                 result.nodes[index].ssh.knownHostsIdentity = identity(of: file, at: resolved(file))

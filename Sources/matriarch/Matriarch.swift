@@ -65,7 +65,7 @@ struct Matriarch: AsyncParsableCommand {
                 name: "Backup and recovery",
                 subcommands: [
                     BackupCommand.self, RestoreCommand.self, RebuildCommand.self,
-                    RecoverCommand.self,
+                    RecoverCommand.self, PromoteCommand.self,
                 ]),
             CommandGroup(
                 name: "Operation",

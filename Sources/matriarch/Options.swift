@@ -41,7 +41,15 @@ struct ManifestOptions: ParsableArguments {
             let nodes = files.entries.flatMap(\.desired.nodes)
             Console.warn(SSHUser.warnings(aboutKeysOf: nodes))
         }
-        guard let cluster else { return files.entries }
+        guard let cluster else {
+            return files.entries.map { entry in
+                var entry = entry
+                entry.isListedWithOtherSite = files.entries.contains {
+                    $0.desired.name == entry.desired.otherSite?.name
+                }
+                return entry
+            }
+        }
         let chosen = files.entries.filter { $0.desired.name.rawValue == cluster }
         guard !chosen.isEmpty else {
             let known = files.entries.map(\.desired.name.rawValue).joined(separator: ", ")

@@ -113,7 +113,7 @@ extension ActingSession {
         user.trustsManifest = trustsManifest
         let file = try ServerLog.wanted()
         let log = file.map { file -> ServerEntry.Log in { file.write($0, of: desired.name) } }
-        let nodes = SSHNodes(desired.nodes, as: user, log: log)
+        let nodes = SSHNodes(desired.nodesOfAllSites, as: user, log: log)
         let web: WebRequests
         do throws(NoAnswer) {
             web = try WebRequests(tunnels: nodes, log: log)

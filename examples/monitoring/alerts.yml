@@ -294,6 +294,21 @@ groups:
         for: 10m
         labels: { severity: critical }
         annotations: *MigrationStalled
+      - alert: StandbySiteBehind
+        expr: matriarch_concern{kind="site"} > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations: &StandbySiteBehind
+          summary: 'The site {{ $labels.object }} does not follow the primary site'
+          description: >-
+            If the primary site is lost now, a promotion loses more commits or is impossible. Run
+            `matriarch status` for the cause, and `matriarch explain site` for the related problem codes.
+          runbook_url: 'docs/problems.md#kind-site'
+      - alert: StandbySiteBehind
+        expr: max_over_time(matriarch_concern{kind="site"}[4m]) == 2 and matriarch_concern{kind="site"} > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations: *StandbySiteBehind
       - alert: TransactionForgotten
         expr: matriarch_concern{kind="transaction"} > 0
         for: 10m

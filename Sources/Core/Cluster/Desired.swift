@@ -37,7 +37,7 @@ package struct Desired: Hashable, Sendable {
     package func node(_ name: NodeName) -> Node? { nodes.first { $0.name == name } }
     package var isSingleNode: Bool { nodes.count == 1 }
     /// Whether members and etcd reach each other by their compose service names, and not through published ports.
-    package var usesServiceNames: Bool { isSingleNode && !isLastServer }
+    package var usesServiceNames: Bool { isSingleNode && !isLastServer && !hasOtherSite }
 }
 
 /// The compose project on every node.

@@ -12,6 +12,8 @@ package struct Topology: Hashable, Sendable {
     var hasUnfencedMember = false
     /// Whether the only member runs without the sysctls, which are not worth an outage.
     var omitsMemberSysctls = false
+    /// Whether this site is the standby, both in the manifest and on the servers.
+    var isStandbySite = false
     var memberParameters: [MemberName: MemberParameters] = [:]
     /// Running containers that stay open to others, until `--accept close-ports`.
     package var exposures: [ContainerAddress: Exposure] = [:]

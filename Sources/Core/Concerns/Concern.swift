@@ -29,6 +29,8 @@ package struct Concern: Hashable, Sendable {
         case disk, archive, backup, slot, transaction, prepared, certificate, clock
         /// A migration's replication has stopped or is far behind.
         case migration
+        /// The standby site does not follow the primary site.
+        case site
         /// Its rules are not in force.
         case firewall
         /// A server that rests.

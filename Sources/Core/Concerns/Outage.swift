@@ -25,10 +25,14 @@ extension Concerns {
                     "stop \(name) now: on \(node), run \(situation.desired.compose("kill", name))."
                     + " Then compare their data: matriarch recover --dry-run")
         }
+        guard !awaitsSwitchOfSites() else { return }
         guard let leader = health.leader ?? health.stuckLeader else { return nobodyLeads() }
         guard !lacksRoom(leader) else { return }
         if health.stuckLeader == leader { return reportStuck(leader) }
-        _ = refuses(leader) || lacksReplicas(leader) || lacksWayIn()
+        _ =
+            (health.primary == nil
+                ? lacksPrimary(leader) : refuses(leader) || lacksReplicas(leader))
+            || lacksWayIn()
     }
 
     /// - Parameter remedy: `nil`: a plan has it, or time.
@@ -39,8 +43,13 @@ extension Concerns {
     ) -> Bool {
         // A commit that lacks its standby gets no error. It waits, and may still succeed.
         let effect = code == .synchronousStandbyMissing ? "blocked" : "failing"
+        // The clients of a standby site write at the other site, whatever happens to its own members.
+        let isOfStandby =
+            situation.topology.isStandbySite
+            && ![.standbyCluster, .siteSwitchPending, .noRouteToLeader].contains(code)
+        let subject = isOfStandby ? "the standby site is down" : "writes are \(effect)"
         tell(
-            code: code, .cluster, .critical, of: cluster, "writes are \(effect) because \(reason)",
+            code: code, .cluster, .critical, of: cluster, "\(subject) because \(reason)",
             quote: quote,
             remedy: remedy)
         return true

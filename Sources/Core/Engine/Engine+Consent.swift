@@ -24,7 +24,7 @@ extension Engine {
 
     func recordConsent(_ entries: [String], of look: Look, under lock: ClusterLock) async {
         guard !entries.isEmpty else { return }
-        for node in lock.nodes {
+        for node in ownNodes(of: lock) {
             var record = SecretReferences(session.desired)
             record.references =
                 look.recordedReferences(on: node)

@@ -36,13 +36,13 @@ package struct Engine: Sendable {
     /// - Parameter shown: what was agreed to.
     /// - Throws: where nothing was changed, or the cluster is not as wanted afterwards.
     func apply(_ shown: Look, _ order: ApplyRequest) async throws(Refusal) {
-        let covering = try await CoveringLock.acquire(on: shown.reached) {
+        let covering = try await CoveringLock.acquire(on: shown.lockedNodes) {
             nodes throws(Refusal) in
             try await lock(nodes, for: shown, order)
         } look: { () throws(Refusal) in
-            try await session.lookAtRest(toAct: true) { user.tell(.settling($0)) }
+            try await session.alone.lookAtRest(toAct: true) { user.tell(.settling($0)) }
         } reached: {
-            $0.reached
+            $0.lockedNodes
         }
         guard let covering else { throw .serversCame }
         do throws(Refusal) {
@@ -76,14 +76,14 @@ package struct Engine: Sendable {
             plan: ReviewedPlan(current.plan, in: current.topology).identity,
             stepCount: current.plan.steps.count, startedAt: timestamp(),
             rendering: Blueprint.rendering(of: desired))
-        await append(record, to: lock.nodes)
+        await append(record, to: ownNodes(of: lock))
         await recordNewKeys(of: current, under: lock)
         let report = await run(current, under: lock)
         await recordUsedConsent(of: current, report, under: lock)
         record.ending = ApplyRecord.Ending(report, at: timestamp())
         // A completed destroy has removed the history, and must not create it again.
         if !session.goal.policy.removesCluster || report.outcome != .completed {
-            await append(record, to: lock.nodes)
+            await append(record, to: ownNodes(of: lock))
         }
         user.tell(.ended(report, record))
         switch report.outcome {
@@ -177,6 +177,11 @@ package struct Engine: Sendable {
         } catch {
             throw .lock(error)
         }
+    }
+
+    /// The locked servers without those of another site, which keeps its own records.
+    func ownNodes(of lock: ClusterLock) -> [NodeName] {
+        lock.nodes.filter { desired.node($0) != nil }
     }
 
     func world(under lock: ClusterLock) -> LockedWorld {

@@ -149,10 +149,17 @@ package struct PlanningSession: Sendable {
         return try await lookCloser(at: observed, withExtensions: withExtensions)
     }
 
+    /// For the plan that is about to run, which must not rely on steps at the other site any more.
+    var alone: PlanningSession {
+        var session = self
+        session.options.includesOtherSite = false
+        return session
+    }
+
     /// For the look after an apply: what it was asked to do once more, it did. What kept the lead from a
     /// preferred leader may have passed by it.
     var afterwards: PlanningSession {
-        var session = self
+        var session = alone
         session.options.accepted.subtract([.repeated, .authority])
         session.options.keepsLeader = true
         session.options.ignoresDueCertificates = true

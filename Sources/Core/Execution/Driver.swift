@@ -137,6 +137,7 @@ extension Observed {
             case .history, .terms: history = fresh.history
             case .applies: applies = fresh.applies
             case .setup: setup = fresh.setup
+            case .sites: siteReadings = fresh.siteReadings
             case .remnants: remnants = fresh.remnants
             case .roundTrips: roundTrips = fresh.roundTrips
             case .digest: digests = fresh.digests

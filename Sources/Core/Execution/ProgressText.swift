@@ -16,6 +16,7 @@ extension Condition {
         case .leads(let member): "\(member) to become the leader, and for replicas to follow it"
         case .memberServes(let member): "\(member) to accept connections"
         case .leadsFirst(let member): "\(member) to become the leader"
+        case .followsOtherSite: "this site to stream from the other one"
         case .leaderReplaced: "Patroni to promote a replica"
         case .someoneLeads, .leaderRuns: "a leader"
         case .commandSucceeded, .imagePresent, .containerStopped, .containerAbsent,

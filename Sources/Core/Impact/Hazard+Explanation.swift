@@ -4,7 +4,7 @@ extension Hazard {
         let kind: Impact.Kind? =
             switch self {
             case .adopt, .repeated, .outage: nil
-            case .dataLoss: .dataLost
+            case .dataLoss, .unfenced: .dataLost
             case .loseBackups: .backupsLost
             case .collation, .detachData: .dataUnreachable
             case .irreversible: .irreversible
@@ -151,6 +151,11 @@ extension Hazard {
             (
                 "The servers record an upgrade, a migration or a restore that is not finished. The operation may make it harder to finish or to roll back.",
                 "Finish that procedure first if you can; see docs/operations.md."
+            )
+        case .unfenced:
+            (
+                "promote cannot reach some servers of the old primary site, so it cannot stop their members. Writes that they accept from now on are abandoned.",
+                "Make sure that those servers are switched off, or that no client reaches them."
             )
         case .detachData:
             (

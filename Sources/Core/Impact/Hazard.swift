@@ -40,6 +40,8 @@ package enum Hazard: String, Hashable, Sendable, CaseIterable, Comparable {
     case detachData = "detach-data"
     /// An upgrade, a migration or a restore is unfinished, and the operation may interfere with it.
     case unfinished
+    /// A site is promoted although servers of the other one could not be stopped.
+    case unfenced
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
@@ -68,6 +70,7 @@ extension Hazard {
         case .loseBackups: "backups or WAL are lost, or are no longer made"
         case .backupKey: "the encryption key of the backups changes"
         case .unfinished: "an unfinished upgrade, migration or restore is affected"
+        case .unfenced: "the old primary site may still accept writes"
         case .detachData: "a container continues without its existing data"
         }
     }

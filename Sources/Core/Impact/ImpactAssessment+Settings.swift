@@ -37,7 +37,7 @@ extension ImpactAssessment {
             requires: .dataLoss,
             for: "undeclared slots"
         )
-        let assessed = Self.slotKeys + ["ignore_slots"]
+        let assessed = Self.slotKeys + ["ignore_slots", Sites.standbyKey]
         let settings = [old, new].map { value in
             PublicSettings.patroni(assessed.reduce(value) { $0.setting($1, to: nil) }).leaves
         }
@@ -48,7 +48,10 @@ extension ImpactAssessment {
             .reducedProtection,
             "commits wait for particular standbys, so losing one pauses writes until Patroni replaces it"
         )
+        let endsDelay = patch[Sites.standbyKey]?[Sites.delayKey] == .null
         return (endsQuorum ? [chosen] : [])
+            + (endsDelay
+                ? [Impact(.reducedProtection, "the standby site replays a mistake at once")] : [])
             + (ignoresMore && usage != [true, false] ? [] : [others])
             + slots.map {
                 Impact(

@@ -91,6 +91,7 @@ final class ImpactAssessment {
         case let task as ReconnectContainer: impacts(of: task)
         case let task as ChangePasswords: impacts(of: task)
         case let task as UseOtherSecrets: impacts(of: task)
+        case let task as ChangeSite: impacts(of: task)
         case is RemoveContainer:
             [Impact(.accessLost, "the cluster stops, and no client can connect any more")]
         case let task as RemoveRemnant: impacts(of: task)
@@ -132,7 +133,7 @@ final class ImpactAssessment {
         // Upgrades, restores, recoveries and migrations set the disruption and hazards of these steps.
         case is UpgradeLeader, is RecloneReplica, is BringBackData, is SelectPrograms,
             is RestoreData, is SetDataAside, is ForgetLeaders, is OwnTimeline, is FoundEtcd,
-            is MigrationStep, is DropRollbackSlot, is KillLeader:
+            is MigrationStep, is DropRollbackSlot, is KillLeader, is FenceMember, is DeclareStandby:
             []
         default: [.unknown(task.traits(in: draft.topology).words.object)]
         }

@@ -5,12 +5,19 @@ import LibYAML
 struct Builder {
     let root: View
     let kinds: [any DeclaredPart.Type]
+    /// What the manifest of the other site declares.
+    var otherSite: Desired?
+
+    /// The name that the sites of a cluster share, or else its own.
+    var identity: String {
+        root["sites"]["identity"].text ?? root["name"].text ?? ""
+    }
 
     func desired() -> Desired {
         let name = root["name"].text ?? ""
         var project = Project(
-            name: root["project"]["name"].text ?? name,
-            directory: root["project"]["directory"].text ?? Project.usualDirectory(name),
+            name: root["project"]["name"].text ?? identity,
+            directory: root["project"]["directory"].text ?? Project.usualDirectory(identity),
             isDeclared: root["project"]["name"].text != nil,
             hasDeclaredDirectory: root["project"]["directory"].text != nil)
         let network = root["project"]["network"].text
@@ -27,6 +34,7 @@ struct Builder {
             root["secrets"].entries.filter { $0.view["shared"].bool == true }.map {
                 SecretName($0.key)
             })
+        desired.otherSite = otherSite
         desired.consent = ManifestConsent(root["accept"])
         desired.undecided = Safeguard.undecided(in: root, desired)
         desired.exposesNewTables = root["supabase"]["exposeNewTables"].bool == true

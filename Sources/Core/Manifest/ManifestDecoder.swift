@@ -45,10 +45,7 @@ package enum ManifestDecoder {
                 problems.append(problem)
                 continue
             }
-            let (desired, found) =
-                Inheritance.applies(to: document)
-                ? read(extending: document, kinds, file, &claims, bases)
-                : read(document, kinds, file, &claims)
+            let (desired, found) = read(document, kinds, file, &claims, bases, withOtherSite: true)
             problems += found
             if let desired, !found.contains(where: { $0.severity == .error }) {
                 clusters.append(desired)
@@ -102,15 +99,22 @@ package enum ManifestDecoder {
 
     /// A base declares no cluster, and is checked only as far as it goes.
     private static func read(
-        extending document: YAMLNode, _ kinds: [any DeclaredPart.Type], _ file: String,
-        _ claims: inout Claims, _ bases: BaseReader
+        _ document: YAMLNode, _ kinds: [any DeclaredPart.Type], _ file: String,
+        _ claims: inout Claims, _ bases: BaseReader, withOtherSite: Bool
     ) -> (Desired?, [Problem]) {
+        func readWhole(_ whole: YAMLNode) -> (Desired?, [Problem]) {
+            let (other, problems) =
+                withOtherSite ? otherSite(of: whole, kinds, file, bases) : (nil, [])
+            let (desired, found) = read(whole, kinds, file, &claims, otherSite: other)
+            return (desired, found + problems)
+        }
+        guard Inheritance.applies(to: document) else { return readWhole(document) }
         var inheritance = Inheritance(file: file, kinds: kinds)
         guard let merged = inheritance.merged(document, reading: bases), !merged.isBase else {
             return (nil, inheritance.problems)
         }
         if let problem = excess(of: merged, in: file) { return (nil, [problem]) }
-        let (desired, own) = read(merged, kinds, file, &claims)
+        let (desired, own) = readWhole(merged)
         // An extended cluster holds its name and its ports, even if its manifest is not among the files that are read.
         let conflicts = inheritance.clusters.flatMap { ancestor in
             var held = Claims()
@@ -128,14 +132,49 @@ package enum ManifestDecoder {
         return (desired, inheritance.problems + found)
     }
 
+    /// Reads the manifest that `sites.manifests` names for the other site.
+    private static func otherSite(
+        of document: YAMLNode, _ kinds: [any DeclaredPart.Type], _ file: String, _ bases: BaseReader
+    ) -> (Desired?, [Problem]) {
+        let entries = document.root["sites"]["manifests"].entries
+        let others = entries.filter { $0.key != document.root["name"].text }
+        guard entries.count == 2, others.count == 1, let (name, reference) = others.first,
+            let path = reference.text.map(RelativePath.normalized), !path.holds("/")
+        else { return (nil, []) }
+        do throws(BaseFile.Unusable) {
+            let source = try bases(path).get()
+            guard let document = self.document(of: ClusterName(name), in: source.bytes),
+                excess(of: document, in: source.path) == nil
+            else { throw .init("declares no cluster named \(name.shown)") }
+            var claims = Claims()
+            let (other, problems) = read(
+                document, kinds, source.path, &claims, bases, withOtherSite: false)
+            if let problem = problems.first(where: { $0.severity == .error }) {
+                throw .init(
+                    "has an error in line \(problem.line) of \(problem.file.safeForTerminal): \(problem.found)"
+                )
+            }
+            return (other, [])
+        } catch {
+            return (
+                nil,
+                [
+                    Problem(
+                        file, reference.mark,
+                        "sites.manifests names \(path.shown), which \(error.reason)")
+                ]
+            )
+        }
+    }
+
     private static func read(
         _ document: YAMLNode, _ kinds: [any DeclaredPart.Type], _ file: String,
-        _ claims: inout Claims
+        _ claims: inout Claims, otherSite: Desired? = nil
     ) -> (Desired?, [Problem]) {
         let shape = Shape.object(ManifestShape.root(kinds))
         var aliases = AliasResolver()
         let root = View(aliases.resolve(document, shape), at: document.mark)
-        let desired = Builder(root: root, kinds: kinds).desired()
+        var desired = Builder(root: root, kinds: kinds, otherSite: otherSite).desired()
         // Every other message about a document of another kind would miss the point.
         if let kind = root["kind"].text, kind != "Cluster",
             Suggestion.nearest(to: kind, in: ["Cluster", Inheritance.baseKind]) == nil
@@ -159,6 +198,7 @@ package enum ManifestDecoder {
         // Names and places mean nothing in a document that is something else altogether.
         if root.isMapping { checks.run() }
         claims = checks.claims
+        desired.removeServicesAtStandbySite()
         return (desired, validator.problems + checks.problems.map(aliases.asWritten))
     }
 

@@ -7,15 +7,19 @@ package struct SecretOwners: Sendable {
         var cluster: ClusterName
         var servers: Set<String>
         var secretsFile: String?
+        var otherSite: ClusterName?
 
         init(_ desired: Desired) {
-            (cluster, secretsFile) = (desired.name, desired.secretsFile)
+            (cluster, secretsFile, otherSite) = (
+                desired.name, desired.secretsFile, desired.otherSite?.name
+            )
             servers = Set(desired.nodes.map(\.address))
         }
 
-        /// Two versions of one cluster's manifest can lie side by side.
+        /// Two versions of one cluster's manifest can lie side by side, and two sites hold the same database.
         func isSameCluster(as other: Owner) -> Bool {
             cluster == other.cluster && !servers.isDisjoint(with: other.servers)
+                || otherSite == other.cluster && other.otherSite == cluster
         }
     }
 

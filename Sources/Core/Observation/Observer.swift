@@ -36,6 +36,7 @@ package struct Observer: ReadingSource {
     package func observe(_ more: Set<ReadingNeed> = []) async -> Observed {
         var parts = more.union([.patroni, .history, .configuration, .etcd])
         if more.contains(.anyEdit) { parts.formUnion([.activity, .extensions, .catalog]) }
+        if desired.hasOtherSite { parts.insert(.sites) }
         for node in desired.nodes { parts.insert(.node(node.name)) }
         parts.formUnion(
             desired.components.all.flatMap { $0.addresses(in: desired) }.map { .component($0) })
@@ -52,6 +53,7 @@ package struct Observer: ReadingSource {
     package func refresh(_ observed: Observed, _ parts: Set<ReadingNeed>) async -> Observed {
         let probed = desired.nodes.map(\.name).filter { parts.contains(.node($0)) }
         var result = observed
+        async let sites = readSites(parts)
         var batches: Batches = [:]
         var questions = WebQuestions(by: self, about: parts, nodes: observed.nodes)
         if probed.isEmpty {
@@ -133,6 +135,7 @@ package struct Observer: ReadingSource {
         for (address, reading) in await told {
             result.components[address.service, default: [:]][address.node] = reading
         }
+        result.components.merge(await sites) { $1 }
         result.digests = await digests ?? result.digests
         result.lastApply = await lastApply
         if observed.nodes.isEmpty, questions.findsNoMember {

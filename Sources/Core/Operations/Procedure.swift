@@ -57,6 +57,8 @@ package struct ProcedureGoal: Sendable {
     package var secrets: Secrets?
     /// The user has already confirmed the whole procedure, and is not asked again.
     package var isConfirmed = false
+    /// The hazards that the user has accepted for an earlier goal only.
+    package var withheld: Set<Hazard> = []
     /// The procedure ends with this goal, so the cluster is not observed again.
     var isLast = false
 }

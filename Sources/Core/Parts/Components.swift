@@ -3,7 +3,7 @@ package struct Components: Hashable, Sendable {
     /// All there are: one line registers one.
     package static let known: [any DeclaredPart.Type] = [
         HAProxy.self, Pooler.self, Backups.self, TLS.self, Firewall.self, Migration.self,
-        Monitoring.self, Clone.self,
+        Monitoring.self, Clone.self, Sites.self,
     ]
 
     /// `known` with the components that their blocks declare.

@@ -56,7 +56,9 @@ extension Draft {
     /// Preparing the database for the remaining parts replaces the note that names a role. So a remaining container of
     /// the component counts as evidence too, and a removal that is planned later waits for this step.
     func dropRolesOfFormer(_ kind: any Component.Type) {
-        guard situation.desired.components.declared(kind.service) == nil else { return }
+        guard situation.desired.components.declared(kind.service) == nil,
+            !situation.desired.isStandbySite
+        else { return }
         let servers = situation.desired.nodes.map(\.name)
         let isLeft = servers.compactMap { situation.node($0)?.container(kind.service) }.contains {
             situation.desired.components.kind(of: $0, key: situation.observed.key) != nil

@@ -56,9 +56,12 @@ struct ServiceStage: Stage {
     }
 
     /// Parts and services that need a password which this plan cannot give to their role: nobody leads, or Postgres
-    /// is left as it is. Services that are to come through a new pooler wait as well.
+    /// is left as it is. Services that are to come through a new pooler wait as well. A standby site gets its roles
+    /// from the primary site.
     private var lockedOut: Set<ServiceName> {
-        guard !draft.steps.contains(where: { $0.action.task is PrepareDatabase }) else { return [] }
+        guard !situation.desired.isStandbySite,
+            !draft.steps.contains(where: { $0.action.task is PrepareDatabase })
+        else { return [] }
         let database = DatabaseStage(draft)
         let new = database.newParts
         let users = situation.desired.services.filter {

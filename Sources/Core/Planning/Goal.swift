@@ -32,6 +32,8 @@ package enum Goal: Hashable, Sendable {
     case restoreUndone
     /// The cluster runs the major version, and has the data, from before its last upgrade.
     case upgradeUndone
+    /// This site is the primary, whatever has become of the other one.
+    case sitePromoted
     /// A migration into the cluster has reached this stage.
     case migration(MigrationGoal)
     /// Every server has what a cluster needs there.

@@ -91,6 +91,10 @@ extension Goal {
                 whileUnfinished: .init(upgrade: .proceed, migration: .ask, restore: .ask),
                 starts: .everything, accepts: [.outage], replacesData: true,
                 needs: [.upgrade(isRequired: true)])
+        case .sitePromoted:
+            GoalPolicy(
+                whileUnfinished: .proceed, starts: .nothing, checks: [.servers],
+                resumingCommand: "promote")
         case .migration(let goal):
             GoalPolicy(
                 whileUnfinished: .init(upgrade: .ask, migration: .proceed, restore: .ask),

@@ -304,6 +304,8 @@ package enum Condition: Hashable, Sendable {
     case memberServes(MemberName)
     /// Some member leads: etcd is back, and Patroni has elected one.
     case someoneLeads
+    /// The leader streams from the other site, and the other members stream from the leader.
+    case followsOtherSite
     /// A member other than this one leads.
     case leaderReplaced(MemberName)
     /// There is a leader, and it runs this major version of PostgreSQL.

@@ -15,6 +15,8 @@ package struct PlanOptions: Sendable {
     var comparesReferences: Bool
     /// The SHA-256 of the manifest's file. With it, a plan can tell which differences come from a changed default.
     package var manifestDigest: String?
+    /// The same command applies the other site's manifest, so a plan may rely on the steps there.
+    package var includesOtherSite = false
 
     package init(
         accepting accepted: Set<Hazard> = [], mayPauseWrites: Bool = true,
@@ -119,6 +121,7 @@ package enum Planner {
         // Whether the steps may run.
         RenewalStage(draft).requireValidCertificates(for: policy.starts)
         PublicAddressStage(draft).refuseUnprotectedStarts()
+        SiteStage(draft)?.refuseOperation(with: policy)
         draft.respond(toUnfinishedWork: policy.whileUnfinished)
         // What they cost, and which of them are postponed for that.
         let assessment = ImpactAssessment(draft)
@@ -169,7 +172,8 @@ package enum Planner {
         // The members of Postgres.
         CatalogStage(draft).endRestrictedLogins()
         UpgradeStage(draft).checkImage()
-        if !UpgradeStage(draft).repairMismatchedReplicas() {
+        if SiteStage(draft)?.planMembers() != true, !UpgradeStage(draft).repairMismatchedReplicas()
+        {
             InPlaceStage(draft).plan()
             MemberStage(draft).plan()
         }
@@ -204,6 +208,7 @@ extension Topology {
     mutating func remember(_ observed: Observed, exposures: [ContainerAddress: Exposure]) {
         self.exposures = exposures
         majorVersion = MajorVersion.running(observed)
+        isStandbySite = desired.isStandbySite && observed.isStandby
         let nodes = observed.nodes.compactMapValues(\.value)
         withLogging = Set(nodes.filter { $0.value.hasLogging == true }.keys)
         withStartInterval = Set(nodes.filter { $0.value.knowsStartInterval }.keys)

@@ -28,7 +28,7 @@ package struct Traits: Sendable {
         case teardown
     }
 
-    enum Cutover: Sendable { case upgrade, migration, migrationRollback }
+    enum Cutover: Sendable { case upgrade, migration, migrationRollback, site }
 
     package enum Redundancy: Hashable, Sendable {
         case postgres(MemberName)

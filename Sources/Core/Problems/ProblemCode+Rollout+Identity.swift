@@ -46,17 +46,6 @@ extension ProblemCode {
             Manage the cluster without Matriarch until all members use `ETCD3_HOSTS`.
             """)
 
-    static let standbyCluster = Self(
-        "standby-cluster", "The cluster is a standby of another cluster",
-        cause: """
-            Patroni's configuration contains `standby_cluster`. The leader of such a cluster is \
-            itself a replica and accepts no changes, so Matriarch cannot manage it.
-            """,
-        remedy: """
-            Manage the cluster without Matriarch until it is promoted with `patronictl edit-config \
-            -s standby_cluster=null`.
-            """)
-
     static let unsupportedUsers = Self(
         "unsupported-users", "The members use an unsupported superuser or replication user name",
         cause: """

@@ -9,7 +9,7 @@ extension ProblemCode {
             .dataSizeUnknown, .majorVersionUnchanged, .majorVersionMismatch, .planAgain,
             .scaleDownWithoutLeader, .membersCannotReachEtcd, .possibleDataLoss, .dataWithoutEtcd,
             .externalEtcdUnavailable, .clusterNameMismatch, .namespaceMismatch, .etcdNotDeclared,
-            .etcdV3Required, .standbyCluster, .unsupportedUsers, .systemIdentifierMismatch,
+            .etcdV3Required, .unsupportedUsers, .systemIdentifierMismatch,
             .memberOnUndeclaredServer, .projectDirectoryMismatch, .oldComposeFiles,
             .dataLocationChanged, .unknownVolumes, .replicaSharesServer,
         ])

@@ -223,7 +223,8 @@ extension MemberRole {
     /// For people. What leads by no word of its own is a replica, or about to be one.
     fileprivate var phrase: String {
         switch self {
-        case .leader, .standbyLeader: "leader"
+        case .leader: "leader"
+        case .standbyLeader: "standby leader"
         case .syncStandby: "sync standby"
         case .quorumStandby: "quorum standby"
         case .replica, .undetermined: "replica"

@@ -37,6 +37,7 @@ extension Goal {
                 "\(name) runs PostgreSQL \(version). Set postgres.version to \(version), or the next"
                 + " apply upgrades again. Data that was replaced is kept in data.aside-… until you run"
                 + " matriarch restore --forget --accept data-loss"
+        case .sitePromoted: return "\(name) is the primary site"
         case .restoreUndone: return "the members of \(name) have their data from before the restore"
         case .etcdFounded:
             return "etcd has a quorum; to add its missing members: matriarch apply"

@@ -110,7 +110,10 @@ extension Look {
     }
 
     private var logins: Promise {
-        let declared = topology.desired.postgres.catalog.roles.filter { $1.mayLogIn == true }
+        // The primary site checks the declared roles.
+        let declared = topology.desired.postgres.catalog.roles.filter {
+            $1.mayLogIn == true && !topology.desired.isStandbySite
+        }
         let catalog = declared.isEmpty ? .known(ObservedCatalog()) : observed.catalog
         let check = promise(
             code: .checkLogins, "declared roles can log in", without: [.login],

@@ -1,7 +1,8 @@
 extension Look {
     /// What the cluster promises to whoever relies on it, by what was seen.
     package func promises() -> [Promise] {
-        var promises = [reachableServers, oneLeader, writable]
+        var promises =
+            [reachableServers, oneLeader] + (topology.desired.followsOnlyArchive ? [] : [writable])
         // A cluster that is declared for one server promises no more.
         let hasReplicas = topology.desired.postgres.replicas > 0
         promises += [
@@ -13,7 +14,7 @@ extension Look {
         }
         promises += zoneChecks + [failoverLoss, fenceCheck, distanceCheck].compactMap(\.self)
         promises += topology.desired.components.all.flatMap { $0.promises(self) }
-        promises += topology.desired.services.map(works) + [declared()]
+        promises += topology.desired.services.filter { !$0.nodes.isEmpty }.map(works) + [declared()]
         return promises + resourceChecks
             + [privilegeCheck, passwordCheck, fixes, certificates, singleServerCheck, budgetCheck]
             .compactMap(
@@ -104,8 +105,11 @@ extension Look {
             code: .checkWritable, "clients can write", without: [.cluster],
             health.leader == nil
                 ? .unreachable(whyNobodyLeads)
-                : stalledCommits.map { .unreachable($0) }
-                    ?? leaderStatistics.map { _ in "no failure seen; --write tries a write" })
+                : health.primary == nil
+                    ? sitePair?.other.writer.map { .known("through \($0.node)") }
+                        ?? .unreachable("no primary is known")
+                    : stalledCommits.map { .unreachable($0) }
+                        ?? leaderStatistics.map { _ in "no failure seen; --write tries a write" })
         let catalog = topology.desired.postgres.catalog
         let readOnly = health.leading?.activity?.overrides?.first { override in
             guard override.name == "default_transaction_read_only", override.has("on"),

@@ -44,7 +44,7 @@ extension ClusterStatus {
 
     private static let families =
         whole + ofMembers + ofPostgres + ofServers + ofPoolers + ofBackups + ofFailoverTests
-        + ofMigrations
+        + ofMigrations + ofSites
 
     private static let whole = [
         Family("healthy", "1 if matriarch status exits with 0.") { one($0.isHealthy ? 1 : 0) },
@@ -66,7 +66,10 @@ extension ClusterStatus {
         Family("paused", "1 if Patroni is paused.") {
             $0.leader == nil ? [] : one($0.health.isPaused ? 1 : 0)
         },
-        Family("has_leader", "1 if the cluster has a leader that accepts writes.") {
+        Family(
+            "has_leader",
+            "1 if the cluster has a leader that accepts writes, or is a working standby site."
+        ) {
             $0.look.mayHideLeader ? [] : one($0.takesWrites ? 1 : 0)
         },
         Family("lead_changes", "Number of leader changes in the last three hours.") {
@@ -221,6 +224,18 @@ extension ClusterStatus {
             ($0.observed.migrationMonitor?.value?.retainedBytes ?? []).map {
                 Sample(labels: [("side", $0.side.rawValue)], value: $0.bytes)
             }
+        },
+    ]
+
+    private static let ofSites = [
+        Family("site_is_primary", "1 if this site is the primary, and 0 if it is the standby.") {
+            one($0.look.sitePair?.own.role.map { $0 == .primary ? 1 : 0 })
+        },
+        Family("site_lag_bytes", "Bytes of WAL that the standby site has not yet replayed.") {
+            one($0.look.sitePair?.lagBytes?.bytes)
+        },
+        Family("site_lag_seconds", "Age of the standby site's newest commit; 0 if it has all.") {
+            one($0.look.sitePair?.lagSeconds)
         },
     ]
 

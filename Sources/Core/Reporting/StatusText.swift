@@ -64,7 +64,7 @@ extension ClusterStatus {
         members.map { member in
             [
                 member.name.rawValue, member.node.rawValue, member.role, member.state,
-                member.role == "leader" ? "–" : member.lag?.rounded ?? "?",
+                member.role.hasSuffix("leader") ? "–" : member.lag?.rounded ?? "?",
                 // A digest after the tag would push the remarks out of view.
                 member.image.replacing(/(:[^@]+)@sha256:.*/) { $0.1 },
                 member.remark.map(withoutRepetition) ?? "",

@@ -49,6 +49,7 @@ extension Rules {
         case .someoneLeads:
             return health.leader.map(leads)
                 ?? .wait(health.unsettled ?? "no member reports being the leader")
+        case .followsOtherSite: return followsOtherSite
         case .leaderReplaced(let member):
             return health.leader == member
                 ? .wait("\(member) is still the leader") : progress(of: .someoneLeads)
@@ -99,6 +100,7 @@ extension Rules {
             [.node(address.node)]
         case .etcdMemberHealthy, .etcdMemberAbsent: [.etcd]
         case .leads, .leadsFirst, .memberServes, .someoneLeads, .leaderReplaced, .leaderRuns,
+            .followsOtherSite,
             .streaming,
             .memberHealthy,
             .noPendingRestart,
@@ -156,6 +158,10 @@ extension Rules {
             guard health.leaders.isEmpty else {
                 let others = health.leaders.map(\.rawValue).joined(separator: ", ")
                 return .wait("\(others) reports being the leader")
+            }
+            // The first member of a standby site copies the primary site before it leads.
+            if health[member].isBeingCloned, topology.desired.isStandbySite {
+                return .underWay("\(member) is copying the primary site")
             }
             // Spilo starts a Patroni that cannot make the cluster five times, and never again.
             let isSilent = observed.members[member].map { $0.value == nil } ?? false

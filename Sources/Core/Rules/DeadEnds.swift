@@ -18,7 +18,7 @@ extension Rules {
             return "Patroni cannot elect a leader, because \(obstacle.text)"
         case .commandSucceeded, .imagePresent, .containerHealthy, .containerStopped,
             .containerAbsent, .etcdMemberHealthy, .etcdMemberAbsent, .memberServes,
-            .configurationHolds, .componentWorks:
+            .configurationHolds, .componentWorks, .followsOtherSite:
             return nil
         }
     }
@@ -26,7 +26,7 @@ extension Rules {
     /// What has undone the action. A reading that failed shows nothing of the kind.
     private func undone(_ condition: Condition) -> String? {
         switch condition {
-        case .commandSucceeded, .someoneLeads, .memberForgotten: nil
+        case .commandSucceeded, .someoneLeads, .followsOtherSite, .memberForgotten: nil
         case .imagePresent(let node, let image):
             observed.nodes[node]?.value.map { _ in "\(image) is no longer on \(node)" }
         case .containerStopped(let address), .containerAbsent(let address, _):

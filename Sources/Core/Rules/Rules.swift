@@ -52,6 +52,8 @@ package enum ReadingNeed: Hashable, Sendable {
     case applies
     /// Patroni's dynamic configuration.
     case configuration
+    /// The members on every server of both sites.
+    case sites
     /// Every etcd member.
     case etcd
     /// What a component says of itself.

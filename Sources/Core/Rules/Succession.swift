@@ -52,7 +52,8 @@ extension Rules {
     /// How many standbys Patroni makes synchronous, and hands the lead to no other: none where commits
     /// wait for nobody, and in a quorum every one that streams.
     static func synchronousStandbys(_ configuration: JSONValue?) -> Int {
-        let mode = configuration?["synchronous_mode"]
+        // Patroni ignores the mode in a standby cluster.
+        let mode = configuration?.declaresStandby == true ? nil : configuration?["synchronous_mode"]
         if mode?.string?.lowercased() == "quorum" { return .max }
         guard isOn(mode) else { return 0 }
         return confirmingStandbys(configuration)

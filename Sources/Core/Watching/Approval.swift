@@ -39,7 +39,7 @@ extension Look {
 
     /// By step: what it does, and to which servers, whatever comes before it. What is left of a plan has the same.
     var deeds: [StepID: String] {
-        let declared = topology.desired.nodes
+        let declared = topology.desired.nodesOfAllSites
         let nodes = JSONValue.array(
             declared.map(\.reach)
                 + declared.compactMap(\.ssh.knownHostsIdentity).map { .string($0) })

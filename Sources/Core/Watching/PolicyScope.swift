@@ -43,7 +43,7 @@ extension Policy {
 
         private static func uses(of desired: Desired) -> [(List, String)] {
             var uses: [(List, String)] = []
-            for node in desired.nodes {
+            for node in desired.nodesOfAllSites {
                 let ssh = node.ssh
                 let port = ssh.port.flatMap { $0 == 22 ? nil : ":\($0)" } ?? ""
                 uses += [node.address + port, ssh.jump].compactMap(\.self).map { (.servers, $0) }

@@ -95,6 +95,7 @@ struct ApplyCommand: AsyncParsableCommand {
             let session = try ActingSession.open(entry.desired)
             var options = planOptions
             options.manifestDigest = entry.digest
+            options.includesOtherSite = entry.isListedWithOtherSite
             let planning = session.reading.planning(entry.desired, secrets, options: options)
             let display = ApplyDisplay(
                 name, accepted: consent.accepted, color: color, tellsEvents: format == .json
@@ -104,7 +105,9 @@ struct ApplyCommand: AsyncParsableCommand {
                 entry: entry, close: session.reading.close, engine: engine,
                 look: try await about(name, engine.look))
         }
-        let prepared = results.successes()
+        let prepared = results.successes().sorted {
+            $0.look.orderAmongSites < $1.look.orderAmongSites
+        }
         var failure: (any Error)?
         do {
             for (index, item) in prepared.enumerated() {

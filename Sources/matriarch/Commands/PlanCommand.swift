@@ -286,7 +286,7 @@ struct PlanCommand: AsyncParsableCommand {
     private func look(
         for entry: ManifestFiles.Entry, _ secrets: Secrets?, _ reviewed: [Desired]?
     ) async throws -> Look {
-        let (desired, options) = (entry.desired, planOptions(manifestDigest: entry.digest))
+        let (desired, options) = (entry.desired, planOptions(for: entry))
         let servers: ReviewedServers? =
             if let reviewed {
                 try await about(desired.name) {
@@ -317,10 +317,13 @@ struct PlanCommand: AsyncParsableCommand {
         return Planned.Outcome(look: look, told: told, manifest: entry.digest)
     }
 
-    private func planOptions(manifestDigest: String? = nil) -> PlanOptions {
-        PlanOptions(
+    /// - Parameter entry: `nil` for a saved observation.
+    private func planOptions(for entry: ManifestFiles.Entry? = nil) -> PlanOptions {
+        var options = PlanOptions(
             accepting: accept.hazards, mayPauseWrites: !writes.goOn, comparesReferences: true,
-            manifestDigest: manifestDigest)
+            manifestDigest: entry?.digest)
+        options.includesOtherSite = entry?.isListedWithOtherSite == true
+        return options
     }
 
     private func clusters() throws -> [ManifestFiles.Entry] {

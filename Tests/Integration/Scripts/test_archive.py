@@ -115,6 +115,20 @@ class ArchiveTests(ArchiveCase):
                 file.write("shared_preload_libraries = ''\n")
             self.assertEqual(self.films(copy), "4")
 
+    def test_a_site_that_was_superseded_writes_nothing(self):
+        old = Member(self.folder, "old-site", self.store.port, WALG_S3_PREFIX="s3://bucket/sites", SITES="1")
+        old.create()
+        self.addCleanup(old.stop_server)
+        settings = old.data / "patroni.dynamic.json"
+        settings.write_text('{"matriarch_site": {"promoted_at": 200}}')
+        self.assertEqual(old.archive("flush"), (0, "", ""))
+        settings.write_text('{"matriarch_site": {"promoted_at": 100}}')
+        objects = set((self.store.objects / "sites").rglob("*"))
+        segment = min(path for path in (old.data / "pg_wal").iterdir() if len(path.name) == 24)
+        for command in (["push", segment], ["backup"]):
+            self.assertEqual(old.archive(*command), (1, "", "The other site was promoted after this one."))
+        self.assertEqual(set((self.store.objects / "sites").rglob("*")), objects)
+
     def test_a_leader_that_sent_nothing_is_no_hole_in_the_log(self):
         first, second, third = (
             Member(self.folder, name, self.store.port, WALG_S3_PREFIX="s3://bucket/twice")

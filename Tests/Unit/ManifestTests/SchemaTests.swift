@@ -22,10 +22,10 @@ struct SchemaTests {
         let tree = try YAMLText.parse(bytes).get()
         var coverage = Coverage()
         coverage.visit(.object(ManifestShape.root(Components.known)), [tree], path: "")
-        // These stand in comments: a migration is temporary, a clone and a base need other files, and each of the others excludes a key beside it.
+        // These stand in comments: a migration is temporary, a clone, a site and a base need other files, and each of the others excludes a key beside it.
         #expect(
             coverage.missing().filter {
-                ![".migration", ".clone", ".extends"].contains(where: $0.hasPrefix)
+                ![".migration", ".clone", ".extends", ".sites"].contains(where: $0.hasPrefix)
             } == [
                 ".etcd.endpoints", ".rollout.preferredZone",
             ])

@@ -69,6 +69,9 @@ extension Scenario {
         .task(BringBackData(member: "postgres-2", version: 17)),
         .task(OwnTimeline(member: "postgres-1", data: chosen, verb: .begin)),
         .task(OwnTimeline(member: "postgres-1", data: chosen, verb: .check)),
+        .task(ChangeSite(verb: .switchOver(leader: "postgres-1"), site: "east")),
+        .task(DeclareStandby()),
+        .task(FenceMember(site: "east", member: "postgres-1", node: "hil-1")),
         .task(RenewSlot(member: "postgres-2")), .task(KillLeader(member: "postgres-1")),
         .task(
             ReconnectContainer(
@@ -137,7 +140,7 @@ extension Scenario {
     static let everyCondition: [Condition] = [
         .commandSucceeded, .imagePresent("hil-1", image), .containerHealthy(haproxy),
         .containerStopped(haproxy), .leadsFirst("postgres-1"), .memberServes("postgres-1"),
-        .someoneLeads, .leaderReplaced("postgres-1"), .leaderRuns(version: 18),
+        .someoneLeads, .followsOtherSite, .leaderReplaced("postgres-1"), .leaderRuns(version: 18),
         .containerAbsent(haproxy, id: "c"), .etcdMemberHealthy("etcd-1", isLearner: true),
         .etcdMemberAbsent("etcd-1"), .leads("postgres-1"), .streaming("postgres-1", maxLag: lag),
         .memberHealthy("postgres-1", maxLag: lag), .noPendingRestart("postgres-1", maxLag: lag),

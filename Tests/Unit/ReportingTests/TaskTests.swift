@@ -71,10 +71,11 @@ struct TaskTests {
         let blueprint = try Planner.propose(
             desired: desired, secrets: secrets, observed: observed
         ).blueprint
-        // `CertificateTests` has a cluster with an authority, and `BackupTests` one with backups.
+        // `CertificateTests` has a cluster with an authority, `BackupTests` one with backups, and `SitesTests` two sites.
         let tasks = Scenario.everyAction.filter {
             $0.task != nil && !($0.task is GiveCertificates) && !($0.task is CheckStore)
                 && !($0.task is UseOtherSecrets) && !($0.task is BackUpWithNewKey)
+                && $0.task?.json["type"] != .string("site")
         }
         let done = try (tasks + [.task(Defragment(member: "etcd-1"))]).flatMap {
             try ActionEffects(blueprint).effects(of: $0, seeing: observed)

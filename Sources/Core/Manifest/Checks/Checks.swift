@@ -49,6 +49,7 @@ struct Checks {
         monitoring()
         dnsName()
         supabase()
+        sites()
         unreadKeys()
     }
 

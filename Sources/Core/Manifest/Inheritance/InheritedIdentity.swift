@@ -15,6 +15,14 @@ struct InheritedIdentity {
         "secretsFile", "backups.additionalStorage", "accept", "migration",
     ])
 
+    /// The keys of both lists that the two sites of one database have in common.
+    private static let sharedBySites = paths([
+        "project", "secretsFile", "backups.additionalStorage", "backups.storage.s3.bucket",
+        "supabase.publicURL",
+        "supabase.storage.environment.GLOBAL_S3_BUCKET",
+        "supabase.storage.environment.STORAGE_S3_BUCKET", "supabase.storage.environment.TENANT_ID",
+    ])
+
     private static func paths(_ texts: [String]) -> [[String]] {
         texts.map { $0.split(separator: ".").map(String.init) }
     }
@@ -22,14 +30,25 @@ struct InheritedIdentity {
     /// The files of the chain that are bases. Only a base can share a secret with the clusters that extend it.
     private var bases: Set<String?> = []
 
+    /// Whether the last merged manifest extends the manifest of its other site.
+    private var extendsOwnSite = false
+
+    private func ofOneCluster(_ paths: [[String]]) -> [[String]] {
+        paths.filter { !extendsOwnSite || !Self.sharedBySites.contains($0) }
+    }
+
     /// What a manifest inherits from the merged manifest that it extends.
     mutating func inherited(from parent: YAMLNode, by child: YAMLNode) -> YAMLNode {
         if parent.isBase { bases.insert(parent.mark.file) }
+        let isSite = parent.declaresSite(child.root["name"].text)
+        extendsOwnSite = isSite && !parent.isBase
         let dropped =
-            Self.omitted + Inheritance.keysOfEveryFile.map { [$0] }
-            + (parent.isBase ? Self.restated : [])
+            ofOneCluster(Self.omitted) + Inheritance.keysOfEveryFile.map { [$0] }
+            + (parent.isBase ? Self.restated : []) + (isSite || child.isBase ? [] : [["sites"]])
         let inherited = dropped.reduce(parent) { $0.replacing(at: $1[...]) { _ in nil } }
-        guard !child.isBase, let name = child.root["name"].text, TextRule.name.isMet(by: name)
+        let identity = [child, inherited].compactMap { $0.root["sites"]["identity"].text }.first
+        guard !child.isBase, !extendsOwnSite, let name = identity ?? child.root["name"].text,
+            TextRule.name.isMet(by: name)
         else {
             return inherited
         }
@@ -51,8 +70,9 @@ struct InheritedIdentity {
     /// The identifying keys that a manifest still has from the cluster that it extends.
     func problems(inheritedBy merged: YAMLNode, writtenAs own: YAMLNode, file: String) -> [Problem]
     {
-        Self.restated.flatMap(merged.root.values).filter { $0.view.mark.file != own.mark.file }.map
-        {
+        ofOneCluster(Self.restated).flatMap(merged.root.values).filter {
+            $0.view.mark.file != own.mark.file
+        }.map {
             Problem(
                 file, own.root[Inheritance.key].mark,
                 "\($0.path) identifies the cluster in \($0.view.mark.file ?? file), and is not inherited",
@@ -94,6 +114,10 @@ extension View {
 }
 
 extension YAMLNode {
+    fileprivate func declaresSite(_ name: String?) -> Bool {
+        name.map { root["sites"]["manifests"][$0].isPresent } ?? false
+    }
+
     /// - Parameter value: the new value for an entry at the path; `nil` removes the entry.
     fileprivate func replacing(at pattern: ArraySlice<String>, _ value: (YAMLEntry) -> YAMLNode?)
         -> YAMLNode

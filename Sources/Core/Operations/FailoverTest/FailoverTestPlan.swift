@@ -39,6 +39,9 @@ struct FailoverTestPlan: Equatable, Sendable {
         if let advice = look.observed.adviceDuringFailoverTest {
             throw refusal("another one is running: \(advice)")
         }
+        guard !look.observed.isStandby else {
+            throw refusal("a standby site accepts no writes to measure")
+        }
         guard status.isHealthy, look.unseen.isEmpty, look.leftAlone.isEmpty, !look.health.isPaused,
             look.topology.members.allSatisfy({ look.health.isSound($0.name) }),
             let leader = members.first(where: { $0.name == look.health.leader }),

@@ -241,6 +241,7 @@ extension Backups {
     }
 
     package func promises(_ look: Look) -> [Promise] {
+        guard !look.observed.isStandby else { return [] }
         let checks: [(code: ProblemCode, name: String)] = [
             (.checkBackupArchiving, "WAL is archived to object storage within \(maxLoss.text)"),
             (.checkBackupRecent, "there is a recent backup"),

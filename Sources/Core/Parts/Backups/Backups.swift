@@ -50,6 +50,7 @@ package struct Backups: DeclaredPart {
     static let folder = "/etc/backups"
     static let program = folder + "/archive"
     static let archiveCommand = #"\#(program) push "%p""#
+    static let restoreCommand = #"\#(program) fetch "%f" "%p""#
 
     var store: Store
     /// Each gets what the first one gets.
@@ -160,7 +161,7 @@ package struct Backups: DeclaredPart {
             "postgresql": .object([
                 "parameters": .object(["archive_command": .string(Self.archiveCommand)]),
                 "recovery_conf": .object([
-                    "restore_command": .string(#"\#(Self.program) fetch "%f" "%p""#)
+                    "restore_command": .string(Self.restoreCommand)
                 ]),
             ])
         ]).merged(with: postgres.spiloConfiguration)
@@ -188,10 +189,12 @@ package struct Backups: DeclaredPart {
             return file
         }
         let key = encryption.flatMap { secrets[$0] }
-        var lines = "# \(FileSpec.signature).\n" + store.settings(of: desired.name, secrets, key)
+        var lines =
+            "# \(FileSpec.signature).\n" + store.settings(of: desired.identity, secrets, key)
         lines += Self.setting("KEEP_DAYS", "\(keep.components.seconds / 86_400)")
         for (name, number) in [
             ("BY_REPLICA", isMadeByReplica ? 1 : 0), ("DELTAS", Int64(deltas)),
+            ("SITES", desired.hasOtherSite ? 1 : 0),
             ("LINE_LIMIT", lineLimit?.bytes ?? 0), ("DISK_LIMIT", diskLimit?.bytes ?? 0),
         ] where number > 0 {
             lines += Self.setting(name, "\(number)")
@@ -209,7 +212,7 @@ package struct Backups: DeclaredPart {
             lines +=
                 "if [ \"${STORE:-1}\" = \(number + 1) ]; then\n"
                 + "unset \(unset.joined(separator: " "))\n"
-                + store.settings(of: desired.name, secrets, key)
+                + store.settings(of: desired.identity, secrets, key)
                 + "fi\n"
         }
         file.content = ResolvedText(sensitive: Secret(lines + topology.backupKeyring.settings))

@@ -56,7 +56,9 @@ extension Backups {
         let isForKey = hasLeader && situation.lacksBackupWithCurrentKey
         let cause =
             isForKey ? .missing("no backup has the new encryption setting") : causeOfBackup(draft)
-        guard situation.unknownNodes.isEmpty, let cause else { return }
+        guard situation.unknownNodes.isEmpty, !situation.desired.isStandbySite, let cause else {
+            return
+        }
         draft.add(
             "backup", isForKey ? .task(BackUpWithNewKey()) : .task(MakeBackup()), because: [cause],
             after: draft.prepared + draft.etcd + draft.created + draft.lastTakenDown
@@ -84,7 +86,7 @@ extension Backups {
         _ draft: Draft, of leader: PlacedMember, after: [StepID]
     ) {
         let situation = draft.situation
-        guard situation.desired.components[Self.self] != nil,
+        guard situation.desired.components[Self.self] != nil, !situation.desired.isStandbySite,
             situation.observed.container(leader.address).map(hasProgram) == true
         else { return }
         draft.add(

@@ -33,7 +33,7 @@ extension FirewallRules {
         sshPorts: [UInt16] = []
     ) {
         let desired = topology.desired
-        let addresses = desired.nodes.flatMap { [$0.address, $0.advertisedAddress] }
+        let addresses = desired.nodesOfAllSites.flatMap { [$0.address, $0.advertisedAddress] }
         self.init(
             servers: addresses.filter(TextRule.network.isMet) + firewall.servers,
             clients: firewall.clients,

@@ -26,7 +26,7 @@ struct CheckGate {
 
     /// The header has the form `UP 5/6; address=…; port=…; name=pg_write/postgres-1; …`. The fraction is missing
     /// while a server passes all checks.
-    func frontend(for members: [ListedMember]) -> String {
+    func frontend(for members: [ListedMember], besides others: Int = 0) -> String {
         let state = "req.fhdr(x-haproxy-server-state)"
         let leaders = members.map {
             "  http-request return status 503 if down stable { srv_is_up(pg_write/\($0.name)) } { \(state) -m sub /\($0.name); }\n"
@@ -38,7 +38,7 @@ struct CheckGate {
             frontend check_gate
               mode http
               bind 127.0.0.1:\(port)
-              maxconn \(50 + 3 * members.count)
+              maxconn \(50 + 3 * members.count + others)
               timeout client 5s
               acl down \(state) -m beg DOWN
               acl passing \(state) -m beg UP;

@@ -152,7 +152,8 @@ package struct HAProxy: Component {
         let servers = ProxyServer.list(answer)
         for backend in ["pg_write", "pg_read"] {
             let shown = Set(servers.filter { $0.backend == backend }.map(\.server))
-            guard shown != members else { continue }
+            let distant = backend == "pg_write" ? topology.placesAtPrimarySite : []
+            guard shown != members.union(distant.map(\.name.rawValue)) else { continue }
             let names = shown.isEmpty ? "no server" : shown.sorted().joined(separator: ", ")
             return "\(backend) on \(node) shows \(names)"
         }

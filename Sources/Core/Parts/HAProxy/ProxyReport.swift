@@ -51,7 +51,7 @@ extension HAProxy {
             return Promise(
                 code: .checkHaproxyRouting, "HAProxy on \(node) routes writes to the leader",
                 isUnknown
-                    ? .unknown : servers == look.leader.map { [$0.rawValue] } ? .holds : .broken,
+                    ? .unknown : servers == look.serverForWrites.map { [$0] } ? .holds : .broken,
                 servers.map(Self.text) ?? reading.reason ?? "HAProxy did not respond",
                 remedy: "check the log: matriarch logs haproxy@\(node)")
         }

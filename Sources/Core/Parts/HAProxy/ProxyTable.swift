@@ -6,6 +6,7 @@ extension HAProxy {
             .filter { $0.drop(while: isBlank).starts(with: "server".utf8) }
         // Each backend repeats the same lines, which are parsed once.
         return Set(Set(lines.map { String(decoding: $0, as: UTF8.self) }).compactMap(member))
+            .filter { !$0.isAtOtherSite }
     }
 
     private static func isBlank(_ byte: UInt8) -> Bool {

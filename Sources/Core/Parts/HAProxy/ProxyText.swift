@@ -41,7 +41,8 @@ struct ProxyText {
         let members = topology.places
         let needsNames = members.contains { !$0.host.isAddressLiteral } || proxy.gatewayPort != nil
         return head(resolvingNames: needsNames) + listeners(of: members)
-            + gate.frontend(for: members) + gateway + zoneComment
+            + gate.frontend(for: members, besides: topology.placesAtPrimarySite.count) + gateway
+            + zoneComment
     }
 
     /// - Parameter isBackup: whether a member is used only while none of the others is available.
@@ -52,6 +53,15 @@ struct ProxyText {
             "  server \($0.name) \($0.endpoint) check port \($0.ports.patroni)\($0.usesTLS ? Self.checking : "")"
                 + (isBackup($0.name) ? " backup\n" : "\n")
         }.joined()
+    }
+
+    /// A check's interval also limits its time to connect, and the primary site may be far away.
+    private var primarySiteLines: String {
+        let places = topology.placesAtPrimarySite
+        guard !places.isEmpty else { return "" }
+        return
+            "  # This site is the standby. Its clients write at the primary site.\n  default-server inter 1500ms\n"
+            + lines(of: places)
     }
 
     /// `import` reads the zones from this comment.
@@ -162,7 +172,12 @@ struct ProxyText {
 
     /// Patroni answers with 200 as soon as it holds the leader lock, but takes the role in its answer from PostgreSQL.
     private var leaderCheck: String {
-        gate.check("GET", "/primary") + "\n  http-check expect rstring '\(Self.isPrimary)'"
+        // The pooler logs in through the write port, so that has to lead somewhere.
+        let (path, role) =
+            topology.desired.followsOnlyArchive
+            ? ("/leader", #""role": "(primary|master|standby_leader)""#)
+            : ("/primary", Self.isPrimary)
+        return gate.check("GET", path) + "\n  http-check expect rstring '\(role)'"
     }
 
     /// Patroni before 4.0 calls the role `master`.
@@ -228,7 +243,7 @@ struct ProxyText {
               http-check expect status 200
               default-server \(Self.leaderChecks(times))
               default-server on-marked-down shutdown-sessions\(observing)
-            \(servers)
+            \(servers)\(primarySiteLines)
             # Replicas serve reads while they stream and are at most this many bytes behind. Patroni before
             # 3.0.4 does not tell who streams.
             backend pg_read\(rules)
@@ -274,7 +289,8 @@ struct ProxyText {
     /// configuration, which can use up the whole period on a busy server before any check has started. The
     /// number of leaders counts only in a young process, so that it does not delay connections in a switchover.
     private var waitingForChecks: String {
-        let milliseconds = topology.desired.spansRegions ? 1500 : 500
+        let milliseconds =
+            topology.desired.spansRegions || topology.desired.isStandbySite ? 1500 : 500
         return """
               tcp-request inspect-delay \(milliseconds)ms
               tcp-request content accept if { date(0,ms),sub(proc.start) gt \(milliseconds) } { nbsrv(pg_write) le 1 }

@@ -43,9 +43,9 @@ extension ObservedNode {
 
 extension Topology {
     /// The servers whose PgBouncer can hold its clients. In session mode, a pause would have to wait until every
-    /// session has ended.
+    /// session has ended. The clients of a standby site do not write to its leader.
     var holdingPoolers: [NodeName] {
-        guard let pooler = desired.pooler else { return [] }
+        guard let pooler = desired.pooler, !isStandbySite else { return [] }
         return pooler.nodes.filter { (poolModes[$0] ?? pooler.mode) != .session }
     }
 }

@@ -3,7 +3,15 @@ extension Pooler {
     package func holds(
         during action: Action, costing disruption: Disruption, _ topology: Topology
     ) -> [Hold] {
-        let cutover = action.task?.traits(in: topology).cutover
+        holds(
+            during: action, moving: action.task?.traits(in: topology).cutover, costing: disruption,
+            topology)
+    }
+
+    fileprivate func holds(
+        during action: Action, moving cutover: Traits.Cutover?, costing disruption: Disruption,
+        _ topology: Topology
+    ) -> [Hold] {
         switch action {
         case .patroni(.switchover): break
         case .task where cutover != nil: break
@@ -16,18 +24,18 @@ extension Pooler {
         let waits = if case .patroni(.restartNow) = action { false } else { whenBusy == .wait }
         // A cutover can wait for a quiet moment, and would otherwise fail transactions.
         let isRequired = [.upgrade, .migration].contains(cutover) && whenBusy != .end
-        return topology.holdingPoolers.map { node in
+        let own = topology.holdingPoolers.map { node in
             var pause = PoolerPause(
                 port: writePort, project: topology.desired.project,
                 leader: server(from: node, topology))
-            pause.spansRegions = topology.desired.spansRegions
+            pause.spansRegions = topology.desired.spansRegions || cutover == .site
             // A distant login takes about a second, and too many would overlap. HAProxy's checks are slower too.
             if pause.spansRegions { (pause.interval, pause.overlap) = (0.25, 8) }
             switch cutover {
             // Over many seconds, frequent logins would take CPU time from pg_upgrade.
             case .upgrade: pause.interval = 0.4
             case .migration, .migrationRollback: (pause.followsRoute, pause.interval) = (true, 0.05)
-            case nil: break
+            case .site, nil: break
             }
             var hold = pause.hold(on: node)
             hold.attempts = waits || isRequired ? nil : Self.attempts
@@ -38,6 +46,19 @@ extension Pooler {
             }
             return hold
         }
+        // The other site's clients write to the same primary.
+        guard cutover == .site, let site = topology.desired.otherSite, let pooler = site.pooler
+        else { return own }
+        return own
+            + pooler.holds(
+                during: action, moving: cutover, costing: disruption,
+                Topology(desired: site, members: [])
+            )
+            .map {
+                var hold = $0
+                hold.node = site.qualified(hold.node)
+                return hold
+            }
     }
 
     /// A few seconds each, with as long a rest after it.

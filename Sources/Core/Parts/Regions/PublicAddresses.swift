@@ -22,7 +22,7 @@ extension Desired {
     /// Sets what the parts derive from the servers' addresses and zones.
     mutating func adaptPartsToNetwork() {
         if usesPublicAddresses { components[TLS.self]?.isRequired = true }
-        if spansRegions { components[Pooler.self]?.spansRegions = true }
+        if spansRegions || hasOtherSite { components[Pooler.self]?.spansRegions = true }
     }
 
     /// Whether the servers may be far apart. Timeouts then allow for round trips of up to 250 ms.

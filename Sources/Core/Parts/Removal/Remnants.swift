@@ -53,7 +53,7 @@ package struct Remnants: Equatable, Sendable {
             LocalSettings.note.path, ObservedCatalog.note.path, UpgradeRecord.note.path,
             Rehearsal.note.path, MigrationRecord.note.path, BackupKeyring.note.path,
             SecretReferences.note.path, DeclaredKeys.note.path, RecordRestore.note.path,
-            FailoverTestRecord.note.path, FailoverTestStart.note.path,
+            FailoverTestRecord.note.path, FailoverTestStart.note.path, FenceMember.note.path,
             FoundEtcd.copies + "*.tar",
         ] + HistoryCommands.File.allCases.map(\.rawValue) + [
             "state/.history.lock", "state/.history.new", "firewall/next.nft",

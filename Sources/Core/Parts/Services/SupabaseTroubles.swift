@@ -3,6 +3,7 @@
 extension AdviceStage {
     func addSupabase() {
         let desired = situation.desired
+        guard !desired.isStandbySite else { return }
         if let uploads = desired.unprotectedUploads {
             draft.advise(
                 code: .supabaseUploads, "\(uploads). Keep them in object storage (docs/supabase.md)"

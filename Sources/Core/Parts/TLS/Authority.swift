@@ -23,7 +23,7 @@ package struct Authority: Sendable {
 
     /// `nil`: the cluster has no TLS, or a secret is not at hand.
     package init?(of desired: Desired, _ secrets: Secrets?) throws(Problem) {
-        name = "Matriarch authority of \(desired.name)"
+        name = "Matriarch authority of \(desired.identity)"
         switch desired.tls?.source {
         case nil: return nil
         case .managed:
@@ -81,7 +81,7 @@ package struct Authority: Sendable {
                     + " server; expected an unrelated value")
         }
         let seed = Digest.scrypt(
-            secret.reveal().utf8, salt: "authority of \(desired.name)".utf8, cost: 2048)
+            secret.reveal().utf8, salt: "authority of \(desired.identity)".utf8, cost: 2048)
         guard secret.reveal().utf8.count >= 32, let key = PrivateKey(seed: seed) else {
             throw Problem(
                 description: "the secret \(TLS.secret) is shorter than 32 bytes; \(advice)")

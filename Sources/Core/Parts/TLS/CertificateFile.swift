@@ -95,15 +95,9 @@ extension Topology {
 
     /// What its certificate has to be for. Clients come to a member through any way in.
     func certificateNames(on node: NodeName) -> [String] {
-        let ways = desired.components.withContainers.filter { type(of: $0).isWayIn }
-        let servers = desired.nodes.filter { server in
-            server.name == node || ways.contains { $0.nodes.contains(server.name) }
-        }
-        var names = TLS.builtInNames
-        names +=
-            servers.flatMap { [$0.address, $0.advertisedAddress] } + (desired.tls?.names ?? [])
-        if let name = desired.dnsName { names.append(name) }
-        return Set(names + memberHostNames).sorted()
+        let own = desired.node(node).map { [$0.address, $0.advertisedAddress] } ?? []
+        let ways = desired.namesOfWaysIn + (desired.otherSite?.namesOfWaysIn ?? [])
+        return Set(TLS.builtInNames + own + ways + memberHostNames).sorted()
     }
 
     /// The part of a server's `names` that belongs in one of its files. HAProxy and PgBouncer are the most exposed
@@ -119,8 +113,10 @@ extension Topology {
         let own =
             addresses(desired.nodes.filter { $0.name == node }) + TLS.builtInNames
             + (desired.tls?.names ?? []) + [desired.dnsName].compactMap(\.self)
-        let others = Set((addresses(desired.nodes) + memberHostNames).map(\.asCertificateName))
-            .subtracting(own.map(\.asCertificateName))
+        let others = Set(
+            (addresses(desired.nodesOfAllSites) + memberHostNames).map(\.asCertificateName)
+        )
+        .subtracting(own.map(\.asCertificateName))
         return names.filter { !others.contains($0.asCertificateName) }
     }
 
@@ -219,4 +215,14 @@ extension ObservedContainer {
     /// Of every container that was made with them.
     static let certificatesLabel = "matriarch.tls"
     var hasCertificates: Bool { labels[Self.certificatesLabel] != nil }
+}
+
+extension Desired {
+    /// The addresses and host names by which clients reach the database at this site.
+    fileprivate var namesOfWaysIn: [String] {
+        let ways = components.withContainers.filter { type(of: $0).isWayIn }
+        let servers = nodes.filter { server in ways.contains { $0.nodes.contains(server.name) } }
+        return servers.flatMap { [$0.address, $0.advertisedAddress] } + (tls?.names ?? [])
+            + [dnsName].compactMap(\.self)
+    }
 }

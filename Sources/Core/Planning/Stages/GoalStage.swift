@@ -13,6 +13,7 @@ struct GoalStage: Stage {
             return
         case .etcdRebuilt(let name, _, let container):
             return EtcdStage(draft).rebuild(name, replacing: container)
+        case .sitePromoted: return SiteStage(draft)?.promote() ?? ()
         case .etcdFounded: return RecoverStage(draft).found()
         case .recovered(let kept, let chosen, let aside):
             RecoverStage(draft).recover(kept, as: chosen, keepingAside: aside)
@@ -76,7 +77,8 @@ struct GoalStage: Stage {
         case .inMaintenance(let node): StopStartStage(draft).stop(on: node, leader: leader)
         case .migration(let goal): MigrationStage.plan(goal, in: draft)
         case .manifest, .paused, .stopped, .working, .etcdFounded, .recovered, .restored, .prepared,
-            .certificatesRenewed, .destroyed, .upgradeUndone, .restoreUndone, .etcdRebuilt:
+            .certificatesRenewed, .destroyed, .upgradeUndone, .restoreUndone, .etcdRebuilt,
+            .sitePromoted:
             return
         }
         draft.refuseToReconnectReplicas()

@@ -110,7 +110,7 @@ struct PruneStage: Stage {
         return draft.add(
             Self.removal(of: address).rawValue,
             .container(.remove(id: container.id), address, role),
-            because: [.leftManifest]
+            because: [situation.desired.causeOfRemoval(of: container.service)]
                 + (isWayIn
                     ? [
                         .topology(

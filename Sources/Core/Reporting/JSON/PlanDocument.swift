@@ -88,7 +88,7 @@ extension PlanDocument.Step {
             switch (action.type, action.text("verb")) {
             case ("migration", _): .migration
             case ("upgrade", UpgradeLeader.Step.cutover.rawValue): .majorUpgrade
-            case (_, "switchover"): .switchover
+            case (_, "switchover"), ("site", "switch"): .switchover
             case (_, "remove"): .removal
             default: .other
             }

@@ -131,6 +131,7 @@ extension Condition {
         case .leadsFirst(let name): .term("leads_first", member: name)
         case .memberServes(let name): .term("member_serves", member: name)
         case .someoneLeads: .term("someone_leads")
+        case .followsOtherSite: .term("follows_other_site")
         case .leaderReplaced(let name): .term("leader_replaced", member: name)
         case .leaderRuns(let version): .term("leader_runs", ["version": .int(Int64(version))])
         case .streaming(let name, let lag): .term("streaming", member: name, lag: lag)

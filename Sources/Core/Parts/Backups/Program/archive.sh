@@ -19,6 +19,7 @@
 # DATA is a system's number, for its data and what was restored from it, or =PLACE for one place.
 # BACKUP names the backup to start from, instead of the newest one that reaches the target.
 # The commands check_origin, clone and expire_earlier_data are for clones: see restore_clone.sh.
+# `seed DATA` gives a standby site its first copy.
 # Ends with 0 when it is done, with 2 after a wrong command, and else with 1: then the last line of
 # the errors says why. Answers are one line of JSON. Notes and logs are beside the data directory.
 set -u
@@ -219,7 +220,7 @@ main() {
     case "${1:-} $#" in
         "push 2" | "fetch 3" | "backup "[12] | "flush 1" | "forget 1" | "probe 1") ;;
         "look 1" | "list 1" | "prove "[12] | "check "[234] | "restore "[234] | "serve "[234] | \
-            "check_origin "[234] | "clone "[234] | "expire_earlier_data 1")
+            "check_origin "[234] | "clone "[234] | "expire_earlier_data 1" | "seed 2")
             . "$here/restore" ;;
         # For backup_catalog.py.
         "walg "*) place=$BACKUP_PLACE log=$BACKUP_LOG ;;

@@ -26,6 +26,7 @@ send_log() {
 # storage, so only the holder of the leader lock may overrule it.
 claim_timeline() {
     place=$(own_place)
+    claim_site 60
     timeline=$(own_timeline) && [ "$(catalog contested "$timeline")" = yes ] && [ "$(role)" = leader ] || return 0
     catalog claim_current "$timeline" && forget
 }
@@ -70,6 +71,7 @@ has_base() {
 push_data() { # [cron]
     # What a person asks for is whole: it may be to replace a damaged one.
     [ "${1:-}" != cron ] || ! has_base || is_delta=1
+    claim_site 60
     niceness=5
     walg 0 backup-push "$PGDATA" || give_up
     sed -n 's/.*Wrote backup with name \([^ ]*\).*/\1/p' "$log" | tee "$notes-base$STORE" 2>/dev/null || :
@@ -137,12 +139,18 @@ under_way() {
 }
 
 backup() { # [cron|begin|wait]
+    if grep -qs '"standby_cluster": *{' "$PGDATA/patroni.dynamic.json"; then
+        [ "${1:-}" != cron ] || return 0
+        fail replica "This site is the standby. Only the primary site takes backups."
+    fi
     if [ "${1:-}" = begin ]; then
         # One that is being made will do.
         flock -ns "$notes.lock" true || return 0
         begin
         return
     fi
+    # This is no failed backup to remember: the site may become the primary again.
+    (place=$(own_place) && everywhere claim_site 60) 2>/dev/null || case $(why) in superseded*) give_up ;; esac
     leads && own='' || own=$(uname -n)
     [ "$own" ] || (log=$notes-claim.log && everywhere claim_timeline) || :
     if [ "${1:-}" = cron ]; then

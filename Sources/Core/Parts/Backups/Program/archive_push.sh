@@ -42,6 +42,7 @@ push_file() { # PATH
                 fail slow "The WAL is sent once the server runs."
             # Others beside it would take its time.
             export WALG_UPLOAD_CONCURRENCY=1 WALG_PREVENT_WAL_OVERWRITE=true
+            claim_site 10
             case ${1##*/} in 00000001*) ;; *) catalog check_former_leader "${1##*/}" || silent ;; esac
             walg 10 wal-push "$1" || silent
             : >"$notes-crash"
@@ -51,8 +52,22 @@ push_file() { # PATH
         *) [ -z "$(find "$notes-slow" -mmin -60 2>/dev/null)" ] || limit=30 ;;
     esac
     [ -z "$limit" ] || walg "$limit" st ls basebackups_005/ >/dev/null || silent
+    claim_site 30
     case $1 in *.history) begin_timeline "${1%/*}" "${1##*/}" ;; esac
     send "$1"
+}
+
+# Two sites share the store, and each promotion leaves its time there. A former primary that has come back finds a
+# later one than its own, and must neither write nor delete anything.
+claim_site() { # SECONDS
+    [ "$(setting SITES)" ] || return 0
+    own_promotion=$(sed -n 's/.*"promoted_at": *\([0-9]*\).*/\1/p' "$PGDATA/patroni.dynamic.json")
+    promotions=$(walg "$1" st ls sites/) || { code=$? && silent; }
+    last_promotion=$(say "$promotions" | sed -n 's/.* promoted-\([0-9]*\) *$/\1/p' | sort -n | tail -n 1)
+    [ "${last_promotion:-0}" -le "${own_promotion:-0}" ] ||
+        fail superseded "The other site was promoted after this one."
+    [ "${last_promotion:-0}" = "${own_promotion:-0}" ] ||
+        uname -n | walg "$1" st put -s "sites/promoted-$own_promotion" --no-compress --no-encrypt || give_up
 }
 
 # Restores follow the newest history file, so everything that it refers to has to be in order before it arrives.

@@ -97,6 +97,15 @@ fetch_backup() { # TIME|latest [DATA [BACKUP]]
     touch "$PGDATA/recovery.signal"
 }
 
+# For a standby site that follows only the archive. Patroni starts the data, and `fetch` brings its WAL.
+seed() { # DATA
+    umask 077
+    mkdir -p "$PGDATA" && chmod 700 "$PGDATA" || fail room "The data directory cannot be made."
+    fetch_backup latest "$1"
+    rm "$PGDATA/recovery.signal" "$notes-goal" "$notes-begun"
+    mkdir -p "$PGDATA/pg_wal"
+}
+
 # Says what came out, and refuses what is not what was asked for.
 judge() {
     # Postgres takes what it cannot read for the end of the log.

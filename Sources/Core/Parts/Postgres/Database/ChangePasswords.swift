@@ -58,7 +58,7 @@ struct ChangePasswords: Action.Task {
             guard let password = passwords[user]?.reveal() else { continue }
             sql += Verifier.statement(
                 Secret(password), for: user.name(in: facts.topology.desired.postgres),
-                in: facts.topology.desired.name)
+                in: facts.topology.desired.identity)
             logins["\(user)"] = .object(["password": .string(password)])
         }
         let told = JSONValue.object(["logins": .object(logins)]).canonicalText
@@ -71,7 +71,8 @@ struct ChangePasswords: Action.Task {
             try .psql(
                 ResolvedText(sensitive: Secret(sql)), summary: "change passwords",
                 in: leader.container.id), on: leader.node)
-        return try [change]
+        // A standby site replays the primary site's change.
+        return try (facts.topology.isStandbySite ? [] : [change])
             + ([leader.node] + homes).map {
                 .command(try .writeFiles([record], in: facts.project), on: $0)
             }

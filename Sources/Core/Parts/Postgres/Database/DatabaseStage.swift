@@ -77,7 +77,7 @@ struct DatabaseStage: Stage {
     }
 
     private var canPrepare: Bool {
-        situation.unknownNodes.isEmpty
+        situation.unknownNodes.isEmpty && !situation.desired.isStandbySite
             && (situation.health.leader != nil || !draft.created.isEmpty)
     }
 

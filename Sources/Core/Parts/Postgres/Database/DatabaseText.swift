@@ -118,7 +118,8 @@ struct DatabaseText {
         var sql = ""
         for (role, password) in passwordsOfParts.sorted(by: { $0.key < $1.key }) {
             guard case .known(let text) = password else { return nil }
-            sql += Verifier.statement(Secret(text.reveal()), for: role, in: topology.desired.name)
+            sql += Verifier.statement(
+                Secret(text.reveal()), for: role, in: topology.desired.identity)
         }
         return sql
     }
@@ -194,7 +195,7 @@ struct DatabaseText {
             "CREATE ROLE \(role.name) \(role.attributes)" + settings.joined(),
             where: "NOT EXISTS (SELECT FROM pg_roles WHERE rolname = \(Self.literal(role.name)))")
         if let password = passwords[role.name] {
-            sql += Verifier.statement(password, for: role.name, in: topology.desired.name)
+            sql += Verifier.statement(password, for: role.name, in: topology.desired.identity)
         }
         return sql
     }

@@ -20,7 +20,7 @@ extension Secrets {
         for name in parts.map(Self.made) ?? Self.made(for: desired) where all[name] == nil {
             // It is sent inside SSH only, and each plan makes it: a few milliseconds have to do.
             let key = Digest.scrypt(
-                superuser.reveal().utf8, salt: "\(name) of \(desired.name)".utf8, cost: 2048)
+                superuser.reveal().utf8, salt: "\(name) of \(desired.identity)".utf8, cost: 2048)
             all.values[name] = Secret(key.hexadecimal)
         }
         return all

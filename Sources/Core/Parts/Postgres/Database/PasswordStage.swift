@@ -15,7 +15,8 @@ struct PasswordStage: Stage {
             given[user] == false || changes.keys.contains { $0.user == user }
         }
         let altered = ChangePasswords.User.allCases.filter {
-            situation.unknownNodes.isEmpty && situation.hasOtherPassword($0.name(in: postgres))
+            situation.unknownNodes.isEmpty && !situation.topology.isStandbySite
+                && situation.hasOtherPassword($0.name(in: postgres))
         }
         let users = ChangePasswords.User.allCases.filter((rotated + altered).contains)
         guard !users.isEmpty else { return }

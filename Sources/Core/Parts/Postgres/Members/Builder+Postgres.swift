@@ -1,6 +1,8 @@
 extension Builder {
     func postgres(_ view: View) -> Postgres {
         let standard = Postgres.standard
+        // The members of a second site need names of their own.
+        let siteName = root["name"].text.flatMap { $0 == identity ? nil : $0 }
         var postgres = Postgres(
             image: view.image, version: view["version"].int, database: view["database"].text ?? "",
             replicas: view["replicas"].int ?? 0,
@@ -12,7 +14,7 @@ extension Builder {
             replicationSecret: view["users"]["replication"].text.map { SecretName($0) }
                 ?? standard.replicationSecret,
             replicationUser: view["replicationUser"].text ?? standard.replicationUser,
-            memberPrefix: view["memberPrefix"].text ?? standard.memberPrefix,
+            memberPrefix: view["memberPrefix"].text ?? siteName ?? standard.memberPrefix,
             environment: view.environment, resources: view.resources, volumes: view.volumes,
             dataPath: view["dataPath"].text, walPath: view["walPath"].text,
             firstPorts: MemberPorts(

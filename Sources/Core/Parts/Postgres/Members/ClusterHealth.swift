@@ -28,7 +28,10 @@ package struct ClusterHealth: Sendable {
     }
 
     package var leaders: [MemberName] { observed.leaders }
+    /// The member that holds the leader lock. In a standby cluster it accepts no writes.
     package var leader: MemberName? { observed.leader }
+    /// The leader, unless it is itself a replica of another cluster.
+    var primary: MemberName? { leading?.answer?.role == .leader ? leader : nil }
     package var listed: Set<MemberName> { observed.listed }
     package func isHealthy(_ name: MemberName) -> Bool { self[name].isHealthy }
     func isSound(_ name: MemberName) -> Bool { self[name].isSound }

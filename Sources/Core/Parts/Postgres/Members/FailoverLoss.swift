@@ -2,7 +2,7 @@ extension Look {
     /// The check of `verify` that says what a failover can lose at this moment; `nil` for a single member. The
     /// replication mode is the user's choice, so no mode fails it.
     var failoverLossCheck: Promise? {
-        guard topology.members.count > 1 else { return nil }
+        guard topology.members.count > 1, !observed.isStandby else { return nil }
         let name = "what a failover can lose"
         guard let configuration = observed.configuration?.value, let leader = health.leading?.answer
         else {

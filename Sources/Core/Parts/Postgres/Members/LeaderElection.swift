@@ -202,8 +202,8 @@ extension ClusterHealth {
         }
     }
 
-    /// Whether there is a leader that serves, and has the standbys that its commits need.
-    var acceptsWrites: Bool { leader != nil && stuckLeader == nil && whyWritesWait == nil }
+    /// Whether there is a primary that serves, and has the standbys that its commits need.
+    var acceptsWrites: Bool { primary != nil && stuckLeader == nil && whyWritesWait == nil }
 }
 
 extension Observed {

@@ -115,6 +115,13 @@ package struct Member: CustomStringConvertible, Sendable {
     /// Whether it streams as a synchronous standby.
     var isSynchronous: Bool { if case .streams(_, true) = state { true } else { false } }
 
+    /// Whether it is a standby leader that streams from another cluster.
+    var streamsFromOtherCluster: Bool {
+        answer?.role == .standbyLeader && answer?.replicationState == "streaming"
+    }
+
+    var isBeingCloned: Bool { lastState == .creatingReplica }
+
     var serves: Bool { answer?.serves == true }
 
     /// It says itself that its data is of no use as it is.

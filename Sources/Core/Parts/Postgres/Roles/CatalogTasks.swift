@@ -123,7 +123,7 @@ struct GiveRoles: CatalogTask {
             else {
                 throw MissingFact("the password of \(change.name) is not available without secrets")
             }
-            sql += Verifier.statement(password, for: change.name, in: desired.name)
+            sql += Verifier.statement(password, for: change.name, in: desired.identity)
             sql += """
                 UPDATE matriarch.declared SET mark = '\(mark)',
                   verifier = encode(sha256(convert_to(rolpassword, 'UTF8')), 'hex')

@@ -137,7 +137,8 @@ extension ObservedCatalog {
 extension Observed {
     /// Whether a plan has to know the roles and databases.
     func needsCatalog(for desired: Desired) -> Bool {
-        !desired.postgres.catalog.isEmpty || desired.hasSupabase
+        guard !desired.isStandbySite else { return false }
+        return !desired.postgres.catalog.isEmpty || desired.hasSupabase
             || nodes.values.contains { $0.value?.files[ObservedCatalog.note.path] != nil }
     }
 }

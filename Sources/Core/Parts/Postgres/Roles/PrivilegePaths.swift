@@ -65,7 +65,7 @@ extension Look {
     /// `nil` if the manifest declares no roles.
     var privilegeCheck: Promise? {
         let declared = topology.desired.postgres.catalog
-        guard !declared.roles.isEmpty else { return nil }
+        guard !declared.roles.isEmpty, !topology.desired.isStandbySite else { return nil }
         let name = "no role has an undeclared path to a superuser"
         guard let seen = observed.catalog.value else {
             return Promise(

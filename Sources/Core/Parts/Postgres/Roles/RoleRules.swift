@@ -55,7 +55,7 @@ struct RoleRules {
     }
 
     private static func addresses(of desired: Desired) -> [String] {
-        desired.nodes.map(\.advertisedAddress).filter(\.isAddressLiteral).map(\.asNetwork)
+        desired.nodesOfAllSites.map(\.advertisedAddress).filter(\.isAddressLiteral).map(\.asNetwork)
     }
 
     /// They let nobody in whom the later rules would refuse.

@@ -54,7 +54,7 @@ struct PasswordMarks {
         else { return nil }
         self.secrets = secrets
         key = Digest.scrypt(
-            superuser.reveal().utf8, salt: "the roles of \(desired.name)".utf8, cost: 2048)
+            superuser.reveal().utf8, salt: "the roles of \(desired.identity)".utf8, cost: 2048)
     }
 
     func mark(of name: String, _ role: Catalog.Role) -> String? {

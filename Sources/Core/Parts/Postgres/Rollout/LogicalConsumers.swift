@@ -24,7 +24,7 @@ extension Facts {
             !(action.task is KillLeader)
         else { return [] }
         let traits = action.traits(in: topology)
-        guard traits.cutover == .upgrade || traits.takesDown == .postgres(leader)
+        guard [.upgrade, .site].contains(traits.cutover) || traits.takesDown == .postgres(leader)
         else {
             return []
         }

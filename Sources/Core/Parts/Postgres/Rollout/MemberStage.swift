@@ -67,7 +67,7 @@ struct MemberStage: Stage {
             return false
         }
         _ = isSettled()
-        refuseStandbyCluster()
+        refuseUndeclaredStandby()
         IdentityStage(draft).refuse()
         let makesMembers = draft.standings.values.contains {
             switch $0.need {
@@ -86,18 +86,16 @@ struct MemberStage: Stage {
         return draft.blockers.count == before
     }
 
-    /// Its leader is a replica itself, and takes no change of the database or of its settings.
-    private func refuseStandbyCluster() {
-        guard case .object? = situation.observed.configuration?.value?["standby_cluster"] else {
-            return
-        }
+    /// The leader of a standby cluster accepts no changes, and only `sites` says where they go instead.
+    private func refuseUndeclaredStandby() {
+        guard situation.observed.isStandby, !situation.desired.hasOtherSite else { return }
         draft.block(
             code: .standbyCluster, situation.desired.name,
             seen: "this cluster is a standby of another cluster (standby_cluster)",
-            expected: "a cluster with its own writable leader",
+            expected: "a cluster with its own writable leader, or one of two declared sites",
             remedy:
-                "Manage the cluster without Matriarch until it is promoted (patronictl edit-config -s"
-                + " standby_cluster=null). Then try again.")
+                "Declare both clusters as sites (docs/sites.md), or promote this one (patronictl"
+                + " edit-config -s standby_cluster=null). Then try again.")
     }
 
     /// The members that have neither a container nor a step that creates one.

@@ -26,6 +26,8 @@ enum TakedownReason {
     case allStops(isLed: Bool)
     /// The cluster is being made: nobody is connected yet.
     case isNew
+    /// An earlier step has stopped it, and has set its data aside.
+    case isStopped
 
     func guards(_ name: MemberName, _ maxLag: ByteCount) -> [Guard] {
         switch self {
@@ -56,6 +58,7 @@ enum TakedownReason {
             ]
         case .allStops(let isLed): isLed ? [.clusterSettled] : []
         case .isAlone, .isNew: [.clusterSettled]
+        case .isStopped: []
         }
     }
 
@@ -69,7 +72,7 @@ enum TakedownReason {
             .replicaRestart
         case .handsOver, .leads: .writePause
         case .isAlone, .allStops, .servesNobody: .outage
-        case .isNew: .none
+        case .isNew, .isStopped: .none
         }
     }
 }

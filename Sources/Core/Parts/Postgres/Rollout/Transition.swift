@@ -38,7 +38,7 @@ package enum Transition {
     /// A way in looks for the leader several times a second. Where it does not find it by then, something
     /// is between them.
     private static func lost(_ health: ClusterHealth) -> [String] {
-        guard let leader = health.leader else { return [] }
+        guard let leader = health.primary else { return [] }
         return Components.known.compactMap { $0 as? any Component.Type }.flatMap { kind in
             (health.observed.components[kind.service] ?? [:]).sorted { $0.key < $1.key }
                 .filter { $0.value.value.map { kind.seeks(leader, $0) } ?? false }

@@ -26,7 +26,7 @@ extension Checks {
                 view["standby_cluster"],
                 "\(path).standby_cluster is not supported: the members would not replicate from the source",
                 hint:
-                    "Matriarch cannot manage a standby cluster, which replicates from another cluster"
+                    "declare both clusters under sites (docs/sites.md)"
             )
         }
     }

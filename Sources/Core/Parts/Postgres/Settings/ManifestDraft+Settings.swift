@@ -18,6 +18,9 @@ extension ManifestDraft {
         settings = withoutArchiveSettings(settings, isDynamic: true)
         // A pause is over some day, and so is a maintenance.
         settings["pause"] = nil
+        // A site's role is state, too.
+        for key in [SiteRecord.key, Sites.standbyKey] { settings[key] = nil }
+        settings["postgresql"] = settings["postgresql"]?.setting(Sites.copyMethod, to: nil)
         for key in PermanentSlots.keys {
             guard let slots = settings[key]?.object else { continue }
             let others = slots.filter { !MaintenanceSlots.has($0.value) }

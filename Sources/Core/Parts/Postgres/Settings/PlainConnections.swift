@@ -14,7 +14,8 @@ enum PlainConnections {
 
     /// Whoever is there may connect without TLS: private networks, and the servers themselves.
     static func networks(of desired: Desired) -> [String] {
-        let servers = Set(desired.nodes.flatMap { [$0.address, $0.privateAddress ?? $0.address] })
+        let servers = Set(
+            desired.nodesOfAllSites.flatMap { [$0.address, $0.privateAddress ?? $0.address] })
         return privateNetworks
             + servers.filter { NetworkAddress($0) == .everyones }.sorted().map {
                 $0 + ($0.utf8.contains(UInt8(ascii: ":")) ? "/128" : "/32")

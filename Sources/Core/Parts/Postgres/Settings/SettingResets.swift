@@ -62,7 +62,8 @@ extension Topology {
     /// What a plan makes true of Patroni's dynamic configuration: the declared settings, and the resets.
     func wantedConfiguration(_ observed: Observed) -> JSONValue {
         SettingResets(self, observed).patch.merged(
-            with: desired.postgres.configuration(for: observed))
+            with: desired.postgres.configuration(for: observed)
+        ).merged(with: desired.siteSettings(for: observed))
     }
 }
 

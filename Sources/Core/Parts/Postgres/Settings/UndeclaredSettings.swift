@@ -7,7 +7,9 @@ extension Draft {
         }
         let others = ConfigurationDifference.leaves(of: rest, live: rest).filter { setting in
             setting.new != nil && setting.new != .object([:]) && !setting.path.isEmpty
-                && !(["pause"] + PermanentSlots.keys).contains(setting.path[0])
+                && !(["pause", SiteRecord.key, Sites.standbyKey] + PermanentSlots.keys).contains(
+                    setting.path[0])
+                && !setting.path.contains(Sites.copyMethod)
                 && !situation.wantedConfiguration.speaks(of: setting.path)
                 // Spilo chose it, by the server's memory of that day.
                 && setting.parameter != "max_connections"

@@ -9,7 +9,7 @@ struct UpgradeStage: Stage {
     /// The upgrade that the manifest asks for.
     private var pending: UpgradeRecord? {
         guard let from = observed.leaderVersion, let to = situation.desired.postgres.version,
-            from < to
+            from < to, !situation.desired.isStandbySite
         else { return nil }
         return UpgradeRecord(from: from, to: to)
     }

@@ -1,0 +1,16 @@
+right: A leader that is a standby of another cluster accepts no writes, and verify says so.
+cluster.yaml: {}
+world:
+  applied: cluster.yaml
+  patroni:
+    config: { standby_cluster: { host: 10.0.0.9, port: 5432 } }
+    members:
+      postgres-1:
+        role: standby_leader
+        replication_state: streaming
+        xlog: { location: null, received_location: 84110656, replayed_location: 84110656, paused: false }
+        listed: { role: standby_leader, state: streaming }
+run: matriarch verify cluster.yaml
+has: '\[check-writable\]'
+lacks: '^ +ok +clients can write'
+exit: 1
