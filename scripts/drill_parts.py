@@ -71,6 +71,7 @@ SUITES = {
     "RenewalTests": [Tests(14, shards=2)],
     "RevertDrillTests": [Tests(14)],
     "EnvironmentsDrillTests": [Tests(18)],
+    "SitesDrillTests": [Tests(18, "switches"), Tests(18, "kills"), Tests(18, "changes"), Tests(12)],
     "MonitoringDrillTests": [Tests(14)],
     "SecretsNowhereTests": [Tests(16, shards=3)],
     "TakeoverPageTests": [Tests(12)],
