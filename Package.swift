@@ -49,7 +49,7 @@ func tests(
 
 /// What a simulated world is made of: everything but the adapters, which it stands in for.
 let simulation: [Target.Dependency] = [
-    "Core", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+    "Core", "TestCluster", .product(name: "ArgumentParser", package: "swift-argument-parser"),
 ]
 
 let package = Package(
@@ -155,7 +155,7 @@ let package = Package(
         .executableTarget(
             name: "simulate", dependencies: simulation, path: "Tests/Simulation",
             exclude: ["README.md", "mutants.md"], swiftSettings: strict),
-        tests(of: "Simulation", ["simulate", "TestCluster"] + simulation),
+        tests(of: "Simulation", ["simulate"] + simulation),
     ]
 )
 

@@ -23,7 +23,7 @@ struct Simulate: ParsableCommand {
         help: """
             Play these stories alone: every seed has one, else every fourth. takeovers: a server is \
             taken over. poolers: clients wait while the lead moves. operations: restores, recoveries \
-            and other commands, which every seed has.
+            and other commands, which every seed has. sites: two sites switch and fail.
             """)
     var only: Kind?
 
@@ -75,8 +75,13 @@ struct Simulate: ParsableCommand {
         print("\nand \(operation.told)")
         let operated = operation.play(isTold: true)
         for line in operated.trace { print(line) }
+        var sites = SiteStory(seed: number)
+        sites.play()
+        print("\nand with two sites")
+        for line in sites.trace { print(line) }
         let problems =
             ending.problems + run.violations + taken.problems + waiting.problems + operated.problems
+            + sites.problems
         print(problems.isEmpty ? "every promise was kept" : problems.joined(separator: "\n"))
         if !problems.isEmpty { throw ExitCode(1) }
     }
@@ -84,7 +89,7 @@ struct Simulate: ParsableCommand {
 
 /// Stories that a seed has besides its own.
 enum Kind: EnumerableFlag {
-    case takeovers, poolers, operations
+    case takeovers, poolers, operations, sites
 }
 
 /// A range of seeds, played side by side.
@@ -143,6 +148,11 @@ struct Seeds: Sendable {
         }
         if only == .poolers || only == nil && number % 4 == 2 {
             others = PoolerStory(number: number).play(starts).problems
+        }
+        if only == .sites || only == nil && number % 4 == 3 {
+            var story = SiteStory(seed: number)
+            story.play()
+            others = story.problems
         }
         if only == .operations || only == nil {
             others += OperationStory(seed: number).play().problems
