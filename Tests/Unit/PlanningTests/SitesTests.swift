@@ -292,6 +292,17 @@ import Testing
         }
     }
 
+    @Test(
+        "verify passes only if it has seen the standby follow",
+        arguments: [
+            (State.standby, 7, Promise.Verdict.holds), (.standby, 8, .broken),
+            (.unreachable, 7, .broken),
+        ])
+    func check(other: State, system: Int, verdict: Promise.Verdict) throws {
+        let promises = try look(.primary, other, primary: "east", otherSystem: system).promises()
+        #expect(promises.first { $0.code == .checkStandbySite }?.verdict == verdict)
+    }
+
     @Test("the lag is known at both sites")
     func lag() throws {
         for pair in [

@@ -38,7 +38,7 @@ struct SuperuserRuleTests {
         // These set PGOPTIONS on another line than the call.
         let setElsewhere: Set = [
             "activity.sh", "catalog.sh", "TestRow.swift", "load_settings.py",
-            "restored_table.sh", "check_pages.sh", "workload.sh",
+            "restored_table.sh", "check_pages.sh", "workload.sh", "site_switch.py",
         ]
         // These log in as PgBouncer's roles or as the replication user, or are the user's own session or masking script.
         let exempt: Set = [
