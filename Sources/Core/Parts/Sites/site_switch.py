@@ -7,6 +7,7 @@ a crash of that server can leave has at most one writable site, and is recorded 
 from __future__ import annotations
 
 import base64
+import http.client
 import json
 import os
 import re
@@ -15,10 +16,11 @@ import ssl
 import subprocess
 import sys
 import time
-import urllib.request
 from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, TypeVar
+from urllib.parse import urlsplit
 
 import yaml  # type: ignore[import-untyped]
 
@@ -56,21 +58,41 @@ class Patroni:
 
     def __init__(self, url: str, local: Json) -> None:
         self.url, self.local = url, local
-        context = None
+        self.context = None
         if url.startswith("https"):
-            context = ssl.create_default_context(cafile=local["ctl"]["cacert"])
-            context.load_cert_chain(local["ctl"]["certfile"], local["ctl"]["keyfile"])
-        self.opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
+            self.context = ssl.create_default_context(cafile=local["ctl"]["cacert"])
+            self.context.load_cert_chain(local["ctl"]["certfile"], local["ctl"]["keyfile"])
         login = local["restapi"].get("authentication", {})
         self.login = base64.b64encode(f"{login.get('username')}:{login.get('password')}".encode()).decode()
+        self.spare: list[Future[http.client.HTTPConnection]] = []
+
+    def connect(self) -> http.client.HTTPConnection:
+        address = urlsplit(self.url).netloc
+        connection = (http.client.HTTPSConnection(address, timeout=10, context=self.context) if self.context
+                      else http.client.HTTPConnection(address, timeout=10))
+        connection.connect()
+        return connection
+
+    def connect_ahead(self, count: int) -> None:
+        """Patroni answers one request on each connection, and a distant handshake would lengthen the write pause."""
+        pool = ThreadPoolExecutor(count)
+        self.spare = [pool.submit(self.connect) for _ in range(count)]
 
     def ask(self, path: str, patch: Json | None = None) -> Json:
-        request = urllib.request.Request(self.url + path)
-        if patch is not None:
-            request.method, request.data = "PATCH", json.dumps(patch).encode()
-            request.add_header("Authorization", f"Basic {self.login}")
-        with self.opener.open(request, timeout=10) as response:
+        connection = self.spare.pop().result() if self.spare else self.connect()
+        try:
+            if patch is None:
+                connection.request("GET", path)
+            else:
+                connection.request("PATCH", path, json.dumps(patch), {"Authorization": f"Basic {self.login}"})
+            response = connection.getresponse()
+            if response.status != http.HTTPStatus.OK:
+                raise OSError(f"HTTP {response.status} {response.reason}")
             answer: Json = json.load(response)
+        except http.client.HTTPException as error:
+            raise OSError(repr(error)) from None
+        finally:
+            connection.close()
         return answer
 
     def configure(self, patch: Json) -> None:
@@ -132,6 +154,7 @@ class Site:
         target = Patroni(self.request["target"], self.local)
         if self.own.status()["role"] not in ("primary", "master"):
             raise Failure("this member is no longer the primary")
+        target.connect_ahead(3)
         try:
             self.own.configure({"pause": True, RECORD: {"switching": True}})
             wait_for("Patroni to pause", 10, lambda: self.own.status().get("pause"))
