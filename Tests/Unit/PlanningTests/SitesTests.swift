@@ -53,6 +53,21 @@ import Testing
         #expect(SecretOwners([east, west]).conflict(of: west, stored: []) == nil)
     }
 
+    @Test("the standby's write port uses one site at a time, and no stopped leader")
+    func writePort() throws {
+        func backend(_ site: String) throws -> [Substring] {
+            let topology = Topology(desired: try desired(site), members: [])
+            let text = try #require(topology.desired.haproxy).files(topology, nil)[0].content
+            return Array(
+                text.reveal().split(separator: "\n").drop { $0 != "backend pg_write" }
+                    .prefix { $0 != "backend pg_read" })
+        }
+        let distant = try backend("west").filter { $0.hasPrefix("  server east:") }
+        #expect(distant.count == 2 && distant.allSatisfy { $0.hasSuffix(" backup") })
+        let check: Substring = #"  http-check expect rstring '"state": "running"'"#
+        #expect(try backend("west").contains(check) && !backend("east").contains(check))
+    }
+
     @Test("another cluster that extends a site is no site")
     func staging() throws {
         let text =

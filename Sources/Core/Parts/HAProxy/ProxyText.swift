@@ -55,13 +55,14 @@ struct ProxyText {
         }.joined()
     }
 
-    /// A check's interval also limits its time to connect, and the primary site may be far away.
+    /// A check's interval also limits its time to connect, and the primary site may be far away. Its members are
+    /// backups, so that a switch never has both sites' leaders in use while HAProxy still lists the old one.
     private var primarySiteLines: String {
         let places = topology.placesAtPrimarySite
         guard !places.isEmpty else { return "" }
-        return
-            "  # This site is the standby. Its clients write at the primary site.\n  default-server inter 1500ms\n"
-            + lines(of: places)
+        return "  # This site is the standby. Its clients write at the primary site.\n"
+            + "  option allbackups\n  default-server inter 1500ms\n"
+            + lines(of: places) { _ in true }
     }
 
     /// `import` reads the zones from this comment.
@@ -177,7 +178,10 @@ struct ProxyText {
             topology.desired.followsOnlyArchive
             ? ("/leader", #""role": "(primary|master|standby_leader)""#)
             : ("/primary", Self.isPrimary)
-        return gate.check("GET", path) + "\n  http-check expect rstring '\(role)'"
+        // A switch of sites stops PostgreSQL while Patroni is paused, which keeps the lock and the role for seconds.
+        let state = topology.placesAtPrimarySite.isEmpty ? [] : [#""state": "running""#]
+        return gate.check("GET", path)
+            + ([role] + state).map { "\n  http-check expect rstring '\($0)'" }.joined()
     }
 
     /// Patroni before 4.0 calls the role `master`.

@@ -35,7 +35,9 @@ extension Pooler {
             // Over many seconds, frequent logins would take CPU time from pg_upgrade.
             case .upgrade: pause.interval = 0.4
             case .migration, .migrationRollback: (pause.followsRoute, pause.interval) = (true, 0.05)
-            case .site, nil: break
+            // HAProxy uses the leader of only one site at a time.
+            case .site: pause.overlap = 0
+            case nil: break
             }
             var hold = pause.hold(on: node)
             hold.attempts = waits || isRequired ? nil : Self.attempts
