@@ -113,6 +113,12 @@ import Testing
             }
         }
 
+        static func reading(_ output: String) throws -> Reading<JSONValue> {
+            .known(
+                try JSONText.value(of: JSONEncoder().encode(SiteMember.all(in: Array(output.utf8))))
+            )
+        }
+
         /// As site_state.sh prints the leader.
         func reading(of member: String, system: Int) throws -> Reading<JSONValue> {
             guard self != .unreachable else { return .unreachable("no route to host") }
@@ -129,16 +135,14 @@ import Testing
                 place
 
                 """
-            return .known(
-                try JSONText.value(of: JSONEncoder().encode(SiteMember.all(in: Array(output.utf8))))
-            )
+            return try State.reading(output)
         }
     }
 
     /// The plan of east.
     private func look(
         _ own: State, _ other: State, primary: String, otherSystem: Int = 7, goal: Goal = .manifest,
-        isFenced: Bool = false
+        isFenced: Bool = false, otherMember: String? = nil
     ) throws -> Look {
         let desired = try desired("east", primary: primary)
         let secrets = Secrets(desired.secrets.mapValues { Secret($0.variable ?? "") }).completed(
@@ -164,6 +168,9 @@ import Testing
             "west:a": try other.reading(of: "west-1", system: otherSystem),
             "west:b": .known(.array([])),
         ]
+        if let otherMember {
+            observed.siteReadings?["west:a"] = try State.reading("member \(otherMember) west-1")
+        }
         return try Planner.propose(
             desired: desired, secrets: secrets, observed: observed, goal: goal)
     }
@@ -244,6 +251,29 @@ import Testing
                 == "site-role-conflict")
     }
 
+    /// Without the note, a stale manifest started the old primary while the new one could not be reached.
+    @Test(
+        "a promotion also fences members that are stopped, or have only data",
+        arguments: ["c0ffee exited", "- absent"])
+    func stoppedMembers(state: String) throws {
+        let look = try look(
+            .standby, .primary, primary: "east", goal: .sitePromoted, otherMember: state)
+        #expect(outcome(look) == "fence:west-1 promote:east !data-loss")
+        let action = try #require(look.plan.steps.first { $0.id == "fence:west-1" }).action
+        let effects = try ActionEffects(look.blueprint).effects(of: action, seeing: look.observed)
+        #expect(effects.count == (state == "- absent" ? 1 : 2))
+    }
+
+    @Test("a site that has only data is not taken for an empty one")
+    func otherSiteWithoutContainers() throws {
+        let look = try look(.primary, .promoted, primary: "west", otherMember: "- absent")
+        #expect(look.sitePair?.other.role == nil)
+        #expect(
+            look.plan.blockers.map { "\($0)".contains("west has data, but no containers") } == [
+                true
+            ])
+    }
+
     /// With a stale manifest and no answer from the new primary, the plan repaired the stopped members.
     @Test("a fenced site does not start as a primary", arguments: [Goal.manifest, .working(nil)])
     func fenced(goal: Goal) throws {
@@ -265,12 +295,26 @@ import Testing
                 == "fence:west-1")
     }
 
+    @Test("a site that was fenced during a switch starts its members, and then resumes Patroni")
+    func stoppedWhilePaused() throws {
+        let before = try look(.stoppedBySwitch, .promoted, primary: "west")
+        var observed = before.observed
+        let output =
+            "member c0ffee exited postgres-1\nsaved \(State.stoppedBySwitch.configuration)\nsystem 7\n"
+        observed.siteReadings?["a"] = try State.reading(output)
+        let steps = try Planner.propose(
+            desired: before.topology.desired, secrets: nil, observed: observed
+        ).plan.steps
+        let resume = try #require(steps.first { $0.id == "resume:east" })
+        #expect(resume.after.contains("start:postgres-1"))
+    }
+
     /// After `docker compose down`, the plan recreated the old primary on its data.
     @Test("a site without containers does not start beside a primary", arguments: ["east", "west"])
     func withoutContainers(primary: String) throws {
         let before = try look(.primary, .promoted, primary: primary)
         var observed = before.observed
-        observed.siteReadings?["a"] = .known(.array([]))
+        observed.siteReadings?["a"] = try State.reading("member - absent postgres-1")
         (observed.members, observed.views, observed.configuration) = ([:], [:], nil)
         observed.nodes = observed.nodes.mapValues { reading in
             reading.map { node in

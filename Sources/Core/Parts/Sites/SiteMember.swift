@@ -39,7 +39,8 @@ struct SiteSettings: Equatable, Sendable, Codable {
 
 /// One member of either site, as site_state.sh reports it. What could not be read is `nil`.
 struct SiteMember: Equatable, Sendable, Codable {
-    var container: String
+    /// `nil` if only its data volume is left.
+    var container: String?
     var name: MemberName
     var isStopped: Bool
     /// Whether PostgreSQL answers, and is not in recovery.
@@ -76,8 +77,9 @@ struct SiteMember: Equatable, Sendable, Codable {
             if key == "member", words.count == 3 {
                 members.append(
                     SiteMember(
-                        container: words[0], name: MemberName(words[2]),
-                        isStopped: ["exited", "created", "dead"].contains(words[1])))
+                        container: words[1] == "absent" ? nil : words[0],
+                        name: MemberName(words[2]),
+                        isStopped: ["exited", "created", "dead", "absent"].contains(words[1])))
             } else if !members.isEmpty {
                 members[members.count - 1].read(
                     key, word: words.first, json: try? JSONText.value(of: parts[1]))
@@ -122,7 +124,7 @@ extension Observer {
             } script: {
                 program.text(with: [
                     "site": site.name, "project": site.project.name, "volume": Spilo.paths.volume,
-                    "data": Spilo.paths.data,
+                    "data": Spilo.paths.data, "prefix": site.postgres.memberPrefix,
                     "api": Endpoint("127.0.0.1", ContainerPort.patroni, scheme: site.scheme).url,
                 ])
             }

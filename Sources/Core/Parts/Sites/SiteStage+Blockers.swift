@@ -67,6 +67,9 @@ extension SiteStage {
                 remedy:
                     "Set sites.primary to \(own.name), apply both manifests, and switch afterwards."
             )
+        case (.primary, nil) where !other.bareData.isEmpty,
+            (.empty, nil) where !other.bareData.isEmpty:
+            conflict(other.whyUnknown, remedy: other.remedyForBareData)
         case (.primary, nil), (.empty, nil):
             conflict(
                 other.whyUnknown,
@@ -103,14 +106,16 @@ extension SiteStage {
             return
         }
         let isSuperseded = pair.superseded?.name == own.name
-        let isContested = hasOnlyData && other.role == .primary
+        let isContested = hasOnlyData && (other.role == .primary || !other.bareData.isEmpty)
         guard
             isSuperseded || isContested || pair.isDeclaredStandby || !situation.fencedNodes.isEmpty
         else { return }
-        let state =
-            hasOnlyData
-            ? "has no containers"
-            : pair.isDeclaredStandby ? "is declared the standby" : "was fenced"
+        guard !hasOnlyData else {
+            return conflict(
+                "it has data, but no containers, and \(other.name) may be the primary",
+                remedy: own.remedyForBareData)
+        }
+        let state = pair.isDeclaredStandby ? "is declared the standby" : "was fenced"
         conflict(
             !isSuperseded
                 ? "it \(state), and \(other.name) may be the primary"

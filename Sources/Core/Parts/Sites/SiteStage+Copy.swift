@@ -12,7 +12,7 @@ extension SiteStage {
         guard pair.isDeclaredStandby else { return nil }
         // An earlier apply has set the data aside, and ended before it started a member.
         let wasEmptied =
-            own.role == nil && own.unseen.isEmpty
+            own.role == nil && own.unseen.isEmpty && !hasOnlyData
             && own.members.allSatisfy { $0.member.system == nil }
         switch (ownRole, other.role) {
         case (.empty, _): return .noData
@@ -105,7 +105,7 @@ extension SiteStage {
             code: .containerMissing, member.name, seen: "it has data, but no container",
             expected: "a container, through which its data is set aside",
             remedy:
-                "Delete the data with matriarch destroy --accept data-loss. To keep it, create the container on \(member.node) without starting it: \(situation.desired.compose("create", member.name))"
+                "Create the container on \(member.node) without starting it: \(situation.desired.compose("create", member.name)). The next plan then shows which site is newer. Only if you do not need this data, delete it with matriarch destroy --accept data-loss."
         )
         return true
     }

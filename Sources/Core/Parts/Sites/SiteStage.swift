@@ -20,7 +20,10 @@ struct SiteStage {
     }
 
     /// Whether the site has data but no containers, so that nothing shows which role it would start in.
-    var hasOnlyData: Bool { own.role == .empty && !situation.isFirstStart }
+    var hasOnlyData: Bool {
+        own.role != .primary && own.role != .standby && own.members.isEmpty && own.unseen.isEmpty
+            && !situation.isFirstStart
+    }
 
     /// Adds the blockers, and stops a superseded site before anything else happens.
     func prepare() {
@@ -113,11 +116,18 @@ struct SiteStage {
     private func resume(
         _ site: ClusterName, keepsRecord: Bool = false, done: Condition = .commandSucceeded
     ) {
+        let cause = Cause.broken("an interrupted switch has left Patroni paused")
+        // A paused Patroni starts no PostgreSQL, and only a running one can be resumed.
+        for place in own.members where site == own.name && place.member.isStopped {
+            guard let member = draft.topology.member(place.member.name) else { continue }
+            draft.add(
+                "start:\(member.name)", .member(.start, member), because: [cause], in: .members,
+                done: .commandSucceeded)
+        }
         draft.add(
             "resume:\(site)",
             .task(ChangeSite(verb: .resume(keepsRecord: keepsRecord), site: site)),
-            because: [.broken("an interrupted switch has left Patroni paused")], in: .members,
-            done: done)
+            because: [cause], in: .members, done: done)
     }
 
     // MARK: - A forced promotion
@@ -145,7 +155,7 @@ struct SiteStage {
                 seen: situation.health.unsettled ?? "there is no standby leader",
                 expected: "a running standby leader", remedy: "See matriarch status.")
         }
-        let fenced = fence(pair.unfencedMembers, of: other, after: draft.lastTakenDown)
+        let fenced = fence(pair.membersToFence, of: other, after: draft.lastTakenDown)
         let replayed = leader?.lastCommit.map {
             "the newest commit that \(own.name) has replayed is from \(Moments.text(of: $0))"
         }

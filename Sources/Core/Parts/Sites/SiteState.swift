@@ -4,7 +4,7 @@ struct SiteState {
         /// It accepts writes, or would if its members were running.
         case primary
         case standby
-        /// Every server was observed, and none has a member.
+        /// Every server was observed, and none has a member or its data.
         case empty
     }
 
@@ -12,6 +12,8 @@ struct SiteState {
 
     let name: ClusterName
     let members: [Located]
+    /// The members that have data, if no server has a container. Nothing then shows which role the site would start in.
+    let bareData: [Located]
     /// The servers that could not be observed, with the reason.
     let unseen: [(node: NodeName, reading: Reading<[SiteMember]>)]
     let settings: SiteSettings?
@@ -23,7 +25,11 @@ struct SiteState {
     ) {
         let readings = nodes.map { (node: $0, reading: observed.siteMembers(on: $0)) }
         self.name = name
-        members = readings.flatMap { node, reading in (reading.value ?? []).map { (node, $0) } }
+        let found = readings.flatMap { node, reading in
+            (reading.value ?? []).map { (node: node, member: $0) }
+        }
+        members = found.filter { $0.member.container != nil }
+        bareData = members.isEmpty ? found : []
         unseen = readings.filter { $0.reading.value == nil }
         let all = members.map(\.member)
         // A replica reads a change one loop after the leader. A stopped member may have missed several.
@@ -38,7 +44,7 @@ struct SiteState {
     var role: Role? {
         if writer != nil { return .primary }
         if let settings { return settings.isStandby ? .standby : .primary }
-        return members.isEmpty && unseen.isEmpty ? .empty : nil
+        return members.isEmpty && unseen.isEmpty && bareData.isEmpty ? .empty : nil
     }
 
     var record: SiteRecord { settings?.record ?? SiteRecord(in: nil) }
@@ -61,7 +67,16 @@ struct SiteState {
     /// Why the role is not known, as a clause.
     var whyUnknown: String {
         unseen.first.map { "\($0.node) could not be checked: \($0.reading.reason ?? "")" }
-            ?? "no member of \(name) reports its configuration"
+            ?? (bareData.isEmpty
+                ? "no member of \(name) reports its configuration"
+                : "\(name) has data, but no containers")
+    }
+
+    /// How to learn the role of a site that has only data.
+    var remedyForBareData: String {
+        "Create the containers of \(name) without starting them (docker compose create, in the project's"
+            + " directory on its servers), and plan again. If the data of one site is not needed, delete it"
+            + " with matriarch destroy --accept data-loss."
     }
 }
 

@@ -92,10 +92,12 @@ struct ChangeSite: Action.Task {
             request["patch"] = .object(
                 keepsRecord ? ["pause": .null] : ["pause": .null, SiteRecord.key: ended])
         }
-        guard let place else { throw MissingFact("no suitable member of \(site) is responding") }
+        guard let place, let container = place.member.container else {
+            throw MissingFact("no suitable member of \(site) is responding")
+        }
         let script = Script(
             preluded:
-                "exec docker exec -i -u postgres \(try ShellWord.quote(place.member.container)) \(PythonProgram.command)\n",
+                "exec docker exec -i -u postgres \(try ShellWord.quote(container)) \(PythonProgram.command)\n",
             input: .plain(Self.program.input(request: .object(request))),
             limit: facts.patience * 3 + .seconds(120))
         return [.command(Command(traits(in: facts.topology).words.phrase, script), on: place.node)]
@@ -106,13 +108,16 @@ extension SitePair {
     /// Why a forced promotion of this site would leave a member of the other one that can accept writes.
     fileprivate func obstacleToForcedPromotion(acceptingUnfenced: Bool) -> String? {
         if !other.unseen.isEmpty, !acceptingUnfenced { return other.whyUnknown }
-        return unfencedMembers.first.map { "\($0.member.name) is running on \($0.node)" }
+        return membersToFence.first { !$0.member.isStopped }.map {
+            "\($0.member.name) is running on \($0.node)"
+        }
     }
 
-    /// The other site's members that have to stop before this site is promoted by force. A primary comes last, so
-    /// that no replica takes over from it.
-    var unfencedMembers: [SiteState.Located] {
-        other.role == .standby && other.unseen.isEmpty ? [] : other.runningMembers
+    /// The other site's members that must not run once this site is promoted by force, also if they are stopped now.
+    /// A primary comes last, so that no replica takes over from it.
+    var membersToFence: [SiteState.Located] {
+        other.role == .standby && other.unseen.isEmpty
+            ? [] : (other.members + other.bareData).puttingLast { $0.member.isWritable }
     }
 }
 
@@ -144,18 +149,21 @@ struct FenceMember: Action.Task {
     func effects(_ facts: Facts) throws -> [Effect] {
         let pair = try facts.sitePair()
         guard
-            let place = pair[site].members.first(where: {
+            let place = (pair[site].members + pair[site].bareData).first(where: {
                 $0.node == node && $0.member.name == member
             })
         else { throw MissingFact("the container of \(member) on \(node) was not found") }
         if site == pair.own.name, pair.other.role != .primary {
             throw MissingFact("\(pair.other.name) is no longer known to be the primary")
         }
+        let note = Effect.command(
+            try .writeFiles([Self.note.file(true)], in: facts.project), on: node)
+        guard let container = place.member.container else { return [note] }
         return [
-            .command(try .writeFiles([Self.note.file(true)], in: facts.project), on: node),
+            note,
             .command(
                 "stop \(member)",
-                "docker stop -t 30 \(try ShellWord.quote(place.member.container)) > /dev/null\n",
+                "docker stop -t 30 \(try ShellWord.quote(container)) > /dev/null\n",
                 limit: .seconds(120), on: node),
         ]
     }
