@@ -18,6 +18,16 @@ tests:
       - { series: 'pg_stat_activity_max_tx_duration{cluster="shop",component="postgres",member="postgres-1",wait_event_type="Lock",wait_event="advisory"}', values: '0+15x40' }
     promql_expr_test:
       - { eval_time: 5m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [] }
+  # A standby site has no primary, and routes writes to the other site's leader until that is lost.
+  - interval: 15s
+    input_series:
+      - { series: 'patroni_primary{cluster="west",component="patroni",member="west-1"}', values: '0x20' }
+      - { series: 'patroni_standby_leader{cluster="west",component="patroni",member="west-1"}', values: '1x20' }
+      - { series: 'haproxy_backend_active_servers{cluster="west",component="haproxy",node="a",proxy="pg_write"}', values: '0x20' }
+      - { series: 'haproxy_backend_backup_servers{cluster="west",component="haproxy",node="a",proxy="pg_write"}', values: '1x8 0x11' }
+    promql_expr_test:
+      - { eval_time: 2m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [] }
+      - { eval_time: 4m, expr: 'count by (alertname) (ALERTS{alertstate="firing"})', exp_samples: [{ labels: '{alertname="NoRouteToLeader"}', value: 1 }] }
   # Without a leader.
   - interval: 15s
     input_series:

@@ -6,7 +6,7 @@ groups:
     rules:
       - alert: NoLeader
         expr: >-
-          max by (cluster) (patroni_primary{component="patroni"}) == 0
+          max by (cluster) ({__name__=~"patroni_primary|patroni_standby_leader", component="patroni"}) == 0
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -15,8 +15,9 @@ groups:
           runbook_url: 'docs/metrics.md#alerts'
       - alert: NoRouteToLeader
         expr: >-
-          haproxy_backend_active_servers{component="haproxy", proxy="pg_write"} == 0
-          and on (cluster) max by (cluster) (patroni_primary) == 1
+          (haproxy_backend_active_servers{component="haproxy", proxy="pg_write"} == 0
+          unless haproxy_backend_backup_servers > 0)
+          and on (cluster) max by (cluster) ({__name__=~"patroni_primary|patroni_standby_leader"}) == 1
         for: 1m
         labels: { severity: critical }
         annotations:
