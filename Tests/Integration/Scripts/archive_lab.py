@@ -9,6 +9,7 @@ import json
 import os
 import pathlib
 import shutil
+import signal
 import socket
 import socketserver
 import ssl
@@ -312,12 +313,27 @@ def finished(process):
     return process.returncode, output, errors.strip().rpartition("\n")[2]
 
 
+def end_background_jobs(folder):
+    """`look` leaves a question to the store running, which would write into the folder while it is removed."""
+    def end_all():
+        found = False
+        for process in pathlib.Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if f"\0PGDATA={folder}/".encode() in b"\0" + (process / "environ").read_bytes():
+                    found = True
+                    os.kill(int(process.name), signal.SIGKILL)
+        return not found
+
+    wait_for("the members' background jobs have ended", end_all)
+
+
 def new_folder(test):
     """With the look-alike of WAL-G in `bin`. It goes when all tests of the class are over."""
     # In memory, since it holds many small files.
     memory = "/dev/shm" if os.path.isdir("/dev/shm") else None
     folder = pathlib.Path(tempfile.mkdtemp(prefix="matriarch-", dir=memory))
     test.addClassCleanup(shutil.rmtree, folder)
+    test.addClassCleanup(end_background_jobs, folder)
     test.addClassCleanup(lambda: [finished(process) for process in list(Member.running)])
     folder.chmod(0o755)
     for name in ("bin", "template"):
