@@ -18,22 +18,30 @@ package final class Settling: Sendable {
         observe: @Sendable () async -> Observed, isUrgent: (Observed) -> Bool = { _ in false }
     ) async -> Observed {
         var told: String?
+        let start = time.now
         while true {
             let began = time.now
             let observed = await observe()
             let topology =
-                observed.leaders.isEmpty
+                observed.leaders.isEmpty || desired?.otherSite != nil
                 ? desired.map { Topology(placing: $0, asSeenIn: observed) } : nil
-            guard let motion = Transition.seen(in: observed, of: topology), !Task.isCancelled,
-                spent.withLock({ $0 }) < Transition.patience(observed), !isUrgent(observed)
-            else { return observed }
+            // A switch of sites takes longer than an election, so it has its own limit.
+            let switching =
+                began - start < Rules.timeToFollow
+                ? topology.flatMap {
+                    Rules(topology: $0, health: ClusterHealth(observed)).switchInProgress
+                } : nil
+            let isPatient = spent.withLock { $0 } < Transition.patience(observed)
+            let motion =
+                switching ?? (isPatient ? Transition.seen(in: observed, of: topology) : nil)
+            guard let motion, !Task.isCancelled, !isUrgent(observed) else { return observed }
             if motion != told { waiting(motion) }
             told = motion
             // A start or an election takes seconds: a second look at once would see the same, and a
             // later one would keep people waiting.
             await time.sleep(for: .milliseconds(500))
             let turn = time.now - began
-            spent.withLock { $0 += turn }
+            if switching == nil { spent.withLock { $0 += turn } }
         }
     }
 }

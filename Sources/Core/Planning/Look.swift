@@ -23,7 +23,11 @@ package struct Look: Sendable {
 
 extension Look {
     /// What an apply would wait for first.
-    package var transition: String? { isUrgent ? nil : Transition.seen(in: observed, of: topology) }
+    package var transition: String? {
+        guard !isUrgent else { return nil }
+        return Rules(topology: topology, health: health).switchInProgress
+            ?? Transition.seen(in: observed, of: topology)
+    }
 
     /// Whether writes are failing, and the plan can end that sooner than waiting would.
     var isUrgent: Bool {

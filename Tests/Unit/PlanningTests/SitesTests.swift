@@ -309,6 +309,36 @@ import Testing
         #expect(resume.after.contains("start:postgres-1"))
     }
 
+    /// The apply after a killed one planned against the running switch, and then failed on the restarting site.
+    @Test("an apply waits for a running switch, and for the old site to follow")
+    func switchInProgress() throws {
+        func look(_ own: String, secondsSincePromotion: Int) throws -> Look {
+            let before = try self.look(.standby, .promoted, primary: "west")
+            var observed = before.observed
+            let settings = "config \(State.standby.configuration)\nsystem 7\n"
+            observed.siteReadings?["a"] = try State.reading(
+                "member c0ffee running postgres-1\n\(own)\(settings)")
+            observed.siteReadings?["b"] = try State.reading(
+                "member decade running postgres-2\n\(settings)")
+            observed.siteReadings?["west:a"] = try State.reading(
+                """
+                member facade running west-1
+                config \(State.promoted.configuration)
+                recovery [false, null, \(1000 + secondsSincePromotion)]
+                system 7
+                """)
+            return try Planner.propose(
+                desired: before.topology.desired, secrets: nil, observed: observed)
+        }
+        let running = try look("switch running\n", secondsSincePromotion: 1)
+        #expect(outcome(running) == "site-switch-pending")
+        #expect(running.transition == "postgres-1 is still switching the sites")
+        #expect(
+            try look("", secondsSincePromotion: 20).transition
+                == "east has not begun to follow west yet")
+        #expect(try look("", secondsSincePromotion: 600).transition == nil)
+    }
+
     /// After `docker compose down`, the plan recreated the old primary on its data.
     @Test("a site without containers does not start beside a primary", arguments: ["east", "west"])
     func withoutContainers(primary: String) throws {

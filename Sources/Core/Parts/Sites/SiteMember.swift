@@ -61,6 +61,8 @@ struct SiteMember: Equatable, Sendable, Codable {
     var system: String?
     /// Its folder in the bucket, if the data comes from a restore.
     var restoredPlace: String?
+    /// Whether site_switch.py is switching the sites in its container, possibly for an apply that was killed.
+    var runsSwitch: Bool?
 
     /// Changes with a major upgrade and with an in-place restore, neither of which a standby can replay.
     var lineage: String? { restoredPlace ?? system }
@@ -105,6 +107,7 @@ struct SiteMember: Equatable, Sendable, Codable {
         case "config": settings = SiteSettings(json)
         case "saved": savedSettings = SiteSettings(json)
         case "system": system = word
+        case "switch": runsSwitch = true
         case "place": restoredPlace = word
         default: break
         }

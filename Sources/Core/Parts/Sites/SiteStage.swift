@@ -28,6 +28,12 @@ struct SiteStage {
     /// Adds the blockers, and stops a superseded site before anything else happens.
     func prepare() {
         refuseLayout()
+        if let running = pair.runningSwitch {
+            return draft.block(
+                code: .siteSwitchPending, own.name, seen: running,
+                expected: "the end of that switch, which an earlier apply has started",
+                remedy: "Apply again in a minute.")
+        }
         if pair.isDeclaredStandby { checkAsStandby() } else { checkAsPrimary() }
         fenceBeforeCopy()
         // The site has become a standby since, or the promotion that fenced it never took place.
@@ -227,6 +233,25 @@ extension Rules {
             return .wait("\(leader) is not streaming from the primary site yet")
         }
         return othersStreaming(besides: [leader.name], maxLag: maxLag)
+    }
+
+    /// How long a former primary site may take to follow the new one.
+    static let timeToFollow = Duration.seconds(180)
+
+    /// What a switch of sites still does without any step: it runs on its server, and then the old site restarts.
+    var switchInProgress: String? {
+        guard let pair = SitePair(topology.desired, observed) else { return nil }
+        if let running = pair.runningSwitch { return running }
+        let own = pair.own
+        guard own.role == .standby, !topology.desired.followsOnlyArchive, !pair.hasOtherLineage,
+            own.settings?.isPaused == false, own.unseen.isEmpty,
+            own.runningMembers.count == topology.members.count,
+            let now = pair.other.writer?.member.clock,
+            now.distance(since: pair.other.record.promotedAt).magnitude
+                < Self.timeToFollow.wholeSeconds,
+            followsOtherSite != .holds
+        else { return nil }
+        return "\(own.name) has not begun to follow \(pair.other.name) yet"
     }
 }
 

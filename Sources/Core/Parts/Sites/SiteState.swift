@@ -118,6 +118,12 @@ struct SitePair {
         }
     }
 
+    /// Names the member that is carrying out a switch, if one is.
+    var runningSwitch: String? {
+        (own.members + other.members).first { $0.member.runsSwitch == true }
+            .map { "\($0.member.name) is still switching the sites" }
+    }
+
     /// Why the opposite site may still accept writes; `nil` if every one of its servers shows that it does not.
     func obstacle(toPromoting site: ClusterName) -> String? {
         let former = opposite(site)

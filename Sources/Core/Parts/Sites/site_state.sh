@@ -14,6 +14,8 @@ printf "place %s\n" "$(file backup_place)"'
 
 while_running='
 file() { cat "$data/$1"; }
+flock -nsE 9 0 < "$data/PG_VERSION"
+[ $? != 9 ] || echo "switch running"
 for page in patroni config; do
     printf "%s %s\n" $page "$(curl -sk --noproxy "*" -m 3 "$api/$page")"
 done

@@ -7,6 +7,8 @@ a crash of that server can leave has at most one writable site, and is recorded 
 from __future__ import annotations
 
 import base64
+import contextlib
+import fcntl
 import http.client
 import json
 import os
@@ -101,6 +103,10 @@ class Patroni:
     def status(self) -> Json:
         return self.ask("/patroni")
 
+    def is_primary(self) -> bool:
+        status = self.status()
+        return status["role"] in ("primary", "master") and status["state"] == "running"
+
     def has_replayed(self, position: int) -> bool:
         status = self.status()
         # A paused Patroni would give up its leader lock instead of promoting.
@@ -134,7 +140,7 @@ class Site:
         # Later than any promotion that is known, whatever the clocks say.
         moment = max(int(time.time()), self.request["last_promotion"] + 1)
         leader.configure({STANDBY: None, RECORD: {"promoted_at": moment, "switching": None, "final_position": None, "tried_at": None}})
-        wait_for("the promotion", self.request["patience"], lambda: leader.status()["role"] in ("primary", "master"))
+        wait_for("the promotion", self.request["patience"], leader.is_primary)
 
     def catch_up(self) -> None:
         """Does the slow parts of a switch while clients still write."""
@@ -151,8 +157,10 @@ class Site:
         wait_for("WAL archiving to catch up", self.request["patience"], lambda: not any(path.exists() for path in waiting))
 
     def switch(self) -> None:
+        # Held until the program ends. site_state.sh reports it, so that the next apply waits instead of interfering.
+        fcntl.flock(os.open(self.data / "PG_VERSION", os.O_RDONLY), fcntl.LOCK_EX)
         target = Patroni(self.request["target"], self.local)
-        if self.own.status()["role"] not in ("primary", "master"):
+        if not self.own.is_primary():
             raise Failure("this member is no longer the primary")
         target.connect_ahead(3)
         try:
@@ -162,6 +170,8 @@ class Site:
             wait_for("the standby site to replay all WAL", SECONDS_TO_REPLAY, lambda: target.has_replayed(position))
         except Failure as failure:
             self.own.configure({"pause": None, RECORD: {"switching": None}})
+            with contextlib.suppress(Failure):
+                wait_for("PostgreSQL to start", SECONDS_TO_STOP, self.own.is_primary)
             raise Failure(f"{failure}. The switch was undone, and this site stays the primary") from None
         # From here on, this site promotes no member.
         self.own.configure({STANDBY: self.request["follow"], RECORD: {"final_position": position}})
