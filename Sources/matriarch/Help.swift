@@ -35,6 +35,29 @@ enum Help {
         }.joined(separator: "\n\n")
     }
 
+    /// In the program's own help, replaces the descriptions of all but the everyday commands with their names.
+    static func shortened(_ help: String) -> String {
+        let groups = Matriarch.configuration.groupedSubcommands.dropFirst()
+        var paragraphs = help.split(separator: "\n\n").map(String.init)
+        func isRare(_ paragraph: String) -> Bool {
+            groups.contains { paragraph.hasPrefix("\($0.name.uppercased()) SUBCOMMANDS:") }
+        }
+        guard let first = paragraphs.firstIndex(where: isRare) else { return help }
+        paragraphs.removeAll(where: isRare)
+        var lines = ["MORE SUBCOMMANDS (matriarch help --all describes them):"]
+        for group in groups {
+            lines.append("  \(group.name):" + String(repeating: " ", count: 11 - group.name.count))
+            for name in group.subcommands.map({ $0._commandName }) {
+                if lines[lines.count - 1].count + name.count > 78 {
+                    lines.append(String(repeating: " ", count: 14))
+                }
+                lines[lines.count - 1] += " " + name
+            }
+        }
+        paragraphs.insert(lines.joined(separator: "\n"), at: first)
+        return paragraphs.joined(separator: "\n\n")
+    }
+
     /// The paragraph of a command's help that lists the hazards that its plans can have.
     static func hazards(_ hazards: [Hazard]) -> String {
         let lines = hazards.map { hazard in

@@ -9,7 +9,7 @@ struct Matriarch: AsyncParsableCommand {
         commandName: "matriarch",
         abstract: "Manage highly available PostgreSQL clusters from a manifest.",
         discussion: """
-            Runs Patroni (Spilo), etcd, HAProxy and Supabase in Docker Compose, on servers that it \
+            Runs Patroni (Spilo), etcd, HAProxy and PgBouncer in Docker Compose, on servers that it \
             reaches over SSH.
 
             Examples:
@@ -51,35 +51,33 @@ struct Matriarch: AsyncParsableCommand {
         version: Version.text,
         groupedSubcommands: [
             CommandGroup(
-                name: "Core",
+                name: "Everyday",
                 subcommands: [
-                    ValidateCommand.self, PlanCommand.self, ApplyCommand.self, StatusCommand.self,
+                    InitCommand.self, ValidateCommand.self, PlanCommand.self, ApplyCommand.self,
+                    StatusCommand.self, ConnectCommand.self, PsqlCommand.self, TopCommand.self,
+                    LogsCommand.self, ExplainCommand.self, BackupCommand.self, RestoreCommand.self,
                 ]),
             CommandGroup(
                 name: "Setup",
                 subcommands: [
-                    InitCommand.self, ImportCommand.self, PrepareCommand.self, SecretsCommand.self,
-                    ConnectCommand.self, MigrateCommand.self, CACommand.self, DestroyCommand.self,
-                ]),
-            CommandGroup(
-                name: "Backup and recovery",
-                subcommands: [
-                    BackupCommand.self, RestoreCommand.self, RebuildCommand.self,
-                    RecoverCommand.self, PromoteCommand.self,
+                    ImportCommand.self, PrepareCommand.self, SecretsCommand.self,
+                    MigrateCommand.self, CACommand.self, DestroyCommand.self,
                 ]),
             CommandGroup(
                 name: "Operation",
                 subcommands: [
-                    PsqlCommand.self, RunCommand.self, SwitchoverCommand.self, RestartCommand.self,
+                    RunCommand.self, SwitchoverCommand.self, RestartCommand.self,
                     MaintainCommand.self, PauseCommand.self, ResumeCommand.self, StopCommand.self,
                     StartCommand.self, RenewCommand.self, UpgradeCommand.self, ImageCommand.self,
                 ]),
             CommandGroup(
-                name: "Troubleshooting",
+                name: "Checks",
+                subcommands: [VerifyCommand.self, HistoryCommand.self, ReportCommand.self]),
+            CommandGroup(
+                name: "Repair",
                 subcommands: [
-                    TopCommand.self, ExplainCommand.self, VerifyCommand.self, LogsCommand.self,
-                    HistoryCommand.self,
-                    ReportCommand.self, UnlockCommand.self,
+                    RebuildCommand.self, RecoverCommand.self, PromoteCommand.self,
+                    UnlockCommand.self,
                 ]),
             CommandGroup(
                 name: "Automation",
@@ -104,6 +102,10 @@ struct Matriarch: AsyncParsableCommand {
             Console.write(Help.introduction)
             _exit(0)
         }
+        if CommandLine.arguments.dropFirst() == ["help", "--all"] {
+            Console.write(Help.arranged(helpMessage()) + "\n")
+            _exit(0)
+        }
         let words = Aliases.resolve(Array(CommandLine.arguments.dropFirst()))
         do {
             try checkCommand(words)
@@ -122,7 +124,7 @@ struct Matriarch: AsyncParsableCommand {
         } catch {
             let code = exitCode(for: error)
             if code.isSuccess {
-                let text = Help.arranged(fullMessage(for: error))
+                let text = Help.shortened(Help.arranged(fullMessage(for: error)))
                 if !text.isEmpty { Console.write(text.linesSafeForTerminal + "\n") }
             } else {
                 Console.write(Help.message(for: error, typing: words), to: .errors)

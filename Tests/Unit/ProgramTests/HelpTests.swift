@@ -15,10 +15,20 @@ struct HelpTests {
     @Test("the commands are on the first screen, and exit codes and variables follow them")
     func firstScreen() throws {
         let lines = try Program.run("--help").output.components(separatedBy: "\n")
-        let first = try #require(lines.firstIndex(of: "CORE SUBCOMMANDS:"))
+        let first = try #require(lines.firstIndex(of: "EVERYDAY SUBCOMMANDS:"))
         #expect(first < 15)
         #expect(try #require(lines.firstIndex(of: "Exit codes:")) > first)
         #expect(lines.allSatisfy { $0.count < 80 })
+    }
+
+    @Test("the help names every command, and describes the rare ones on request")
+    func rareCommands() throws {
+        let (short, long) = try (Program.run("--help").output, Program.run("help", "--all").output)
+        let words = short.split(whereSeparator: \.isWhitespace).map { $0.replacing(",", with: "") }
+        for name in Matriarch.configuration.subcommands.map({ $0._commandName }) {
+            #expect(words.contains(name[...]) && long.contains("\n  \(name)"), "\(name)")
+        }
+        #expect(!short.contains("\n  switchover ") && short.contains("\n  apply "))
     }
 
     @Test("every command has examples, and no indented line is wider than 79 columns")
