@@ -1,5 +1,5 @@
 # `make demo` and `make test` work on any Debian machine with Swift (.swift-version or later). `make help` lists the
-# other targets, and docs/tests.md describes the tiers of tests.
+# other targets, and Tests/README.md describes the tiers of tests.
 
 SHELL       := /bin/bash
 .SHELLFLAGS := -euo pipefail -c

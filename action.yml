@@ -1,4 +1,4 @@
-# docs/pipelines.md explains this action, and examples/ci has complete workflows.
+# docs/automate/pipelines.md explains this action, and examples/ci has complete workflows.
 name: Matriarch
 description: Plans or applies a PostgreSQL cluster's manifest, and keeps one plan comment current on a pull request.
 

@@ -10,7 +10,7 @@
 apiVersion: matriarch/v1
 kind: Cluster                 # or Base, for settings that several clusters extend
 
-# Optional. A base or another cluster's manifest, whose keys this manifest inherits. See docs/environments.md.
+# Optional. A base or another cluster's manifest, whose keys this manifest inherits. See docs/automate/environments.md.
 # extends: base.yaml
 
 # The name of the cluster, which is also its Patroni scope. It cannot be changed later.
@@ -47,7 +47,7 @@ nodes:
     # The address that the other nodes connect to. Default: `address`. A public address requires
     # tls and firewall. HAProxy and PostgreSQL listen only on this address; see haproxy.exposeClients.
     privateAddress: 192.0.2.11
-    zone: fsn1                    # optional, for all nodes or none; the data center or region (docs/regions.md)
+    zone: fsn1                    # optional, for all nodes or none; the data center or region (docs/setup/regions.md)
     ssh: *login
   db-2:
     address: 203.0.113.12
@@ -67,7 +67,7 @@ nodes:
 
 # Optional. A file of NAME=value lines, relative to this file. It provides the variables of `env` secrets that
 # are not set in the environment. `matriarch secrets` adds missing values to it. Back it up, and do not commit
-# it unless SOPS has encrypted it, as with the name orders.sops.yaml (see docs/secrets.md). By default,
+# it unless SOPS has encrypted it, as with the name orders.sops.yaml (see docs/operate/secrets.md). By default,
 # variables are read only from the environment.
 secretsFile: orders.secrets.env
 
@@ -89,7 +89,7 @@ secrets:
   realtime-encryption: { env: REALTIME_ENCRYPTION }    # exactly 16 characters
   dashboard-password: { env: DASHBOARD_PASSWORD }      # for the user supabase, to open Studio through the gateway
   # Optional, but recommended. The password of the user `patroni`, which Patroni's REST API requires for
-  # changes. By default it is derived from the superuser password (see docs/tls.md). Rotating it
+  # changes. By default it is derived from the superuser password (see docs/operate/tls.md). Rotating it
   # recreates every member.
   patroni:     { env: PATRONI_PASSWORD }
   # Optional. The password of PgBouncer's database role. By default it is derived from the superuser
@@ -126,9 +126,9 @@ postgres:
   # Changing the image starts a rolling update: the replicas first, then one switchover, then the old leader.
   image: ghcr.io/zalando/spilo-18:4.1-p2
   # apply builds the image with current packages on a server, once for each date. Enter today's date to get new
-  # security fixes (docs/upgrades.md), or `none` to run the image as it was published.
+  # security fixes (docs/change/upgrades.md), or `none` to run the image as it was published.
   updates: 2027-01-05
-  # Optional. The major version of PostgreSQL. Raising it plans a major upgrade (docs/upgrades.md).
+  # Optional. The major version of PostgreSQL. Raising it plans a major upgrade (docs/change/upgrades.md).
   # Default: the version of the existing data, or the image's newest version for a new cluster.
   version: 17
   database: orders                          # created if it does not exist
@@ -140,7 +140,7 @@ postgres:
   nodes: [db-1, db-2, db-3]
 
   # Optional. Databases and roles. A removed entry keeps its data, and loses the access that it
-  # got here (docs/rollback.md). `NAME: drop` drops one.
+  # got here (docs/change/rollback.md). `NAME: drop` drops one.
   databases:
     orders: { owner: orders, locale: en_US.UTF-8, extensions: [citext], settings: { timezone: UTC } }
   roles:
@@ -160,7 +160,7 @@ postgres:
       bypassrls: false
       settings: { work_mem: 64MB }          # PostgreSQL parameters for the role's new sessions
       tls: true                             # rejects this role's connections without TLS
-      from: [198.51.100.0/24, servers]      # rejects all other sources; docs/applications.md explains `servers`
+      from: [198.51.100.0/24, servers]      # rejects all other sources; docs/setup/applications.md explains `servers`
 
   # Optional. Members that are not pinned are named PREFIX-1, PREFIX-2, and so on.
   memberPrefix: postgres
@@ -199,8 +199,8 @@ postgres:
   # Optional. A value is a string, a number or boolean (passed as written), or { secret: NAME }. Strings can
   # refer to ${secret.NAME}, ${database.host}, ${database.port}, ${database.readPort} and ${database.name}.
   # In a URI, use ${secret.NAME.encoded}. Write $${ for a literal ${. Services can also refer to
-  # ${database.poolerHost} and ${database.poolerPort} (see docs/pooler.md).
-  # ALLOW_NOSSL controls who may connect without TLS (see docs/network.md).
+  # ${database.poolerHost} and ${database.poolerPort} (see docs/setup/pooler.md).
+  # ALLOW_NOSSL controls who may connect without TLS (see docs/operate/network.md).
   environment:
     TZ: UTC                                 # the container's time zone; PostgreSQL uses the parameter timezone
 
@@ -246,7 +246,7 @@ postgres:
 
   # Optional. Each member's local configuration, which overrides the dynamic configuration. A change to pg_hba
   # is applied with a reload; other changes recreate the members. A pg_hba list replaces all of Spilo's rules.
-  # docs/network.md lists the rules that Patroni, the replicas and HAProxy need.
+  # docs/operate/network.md lists the rules that Patroni, the replicas and HAProxy need.
   spiloConfiguration:
     postgresql:
       parameters: { shared_buffers: 2GB }
@@ -303,7 +303,7 @@ haproxy:
   environment: { TZ: UTC }                          # optional
   resources: { memory: 512MiB, cpus: 1 }            # optional
 
-# Optional. PgBouncer, a connection pooler in front of HAProxy. See docs/pooler.md.
+# Optional. PgBouncer, a connection pooler in front of HAProxy. See docs/setup/pooler.md.
 pooler:
   image: edoburu/pgbouncer:v1.26.1-p0
   nodes: [db-1, db-2]
@@ -320,7 +320,7 @@ pooler:
   resources: { memory: 256MiB, cpus: 1 }            # optional
 
 # TLS certificates for all components, or `tls: none`. `matriarch renew` and each apply renew the certificates
-# that are due. See docs/tls.md and docs/certificates.md.
+# that are due. See docs/operate/tls.md and docs/operate/tls.md.
 tls:
   # The certificate authority (CA). With `ca: managed`, Matriarch derives a CA from the secret named authority.
   ca: { certificate: { file: ca.pem }, key: { secret: ca-key } }
@@ -329,7 +329,7 @@ tls:
   lifetime: 90 days         # optional; how long a certificate is valid. Default: 90 days; maximum: 10 years
 
 # Optional. Closes the cluster's ports to everyone except its own servers and the addresses below.
-# See docs/network.md.
+# See docs/operate/network.md.
 firewall:
   clients: [198.51.100.0/24]    # may connect to the database
   monitoring: [10.0.9.5]        # optional; may query Patroni's REST API, HAProxy's statistics and the exporters
@@ -337,7 +337,7 @@ firewall:
   boot: systemd                 # optional; manual if your boot scripts load the rules on servers without systemd
 
 # Optional. Prometheus exporters, each of which can be omitted, and a Prometheus for teams that have none.
-# See docs/metrics.md.
+# See docs/operate/metrics.md.
 monitoring:
   password: { secret: monitoring }    # of the user prometheus
   postgres:
@@ -359,12 +359,12 @@ monitoring:
     resources: { memory: 1GiB }       # optional
 
 # Optional, and only for a disposable copy of another cluster. It says what `matriarch restore --as` removes from
-# the data before anybody can log in. See docs/environments.md.
+# the data before anybody can log in. See docs/automate/environments.md.
 # clone:
 #   empty: [sessions, audit.log]          # optional; tables that lose their rows
 #   mask: mask.sql                        # optional; an SQL script, relative to this file
 
-# Optional. Pairs this cluster with a standby at a second site, which has its own manifest. See docs/sites.md.
+# Optional. Pairs this cluster with a standby at a second site, which has its own manifest. See docs/setup/sites.md.
 # sites:
 #   identity: shop                        # the name of the cluster that had the data first; it never changes
 #   primary: shop                         # the site that accepts writes; changing it plans a switch
@@ -373,7 +373,7 @@ monitoring:
 #   delay: 1h                             # optional; how long the standby waits before it replays a commit
 
 # Optional, and only needed while `matriarch migrate` moves an existing database into this cluster. See
-# docs/migrate.md.
+# docs/setup/migrate.md.
 # migration:
 #   source: { secret: old-database }      # holds postgresql://user:password@host/database
 #   sourceAdmin: { secret: old-admin }    # optional; a role that can create a subscription there, for a rollback
@@ -398,7 +398,7 @@ supabase:
     entrypoint: [postgrest]                   # optional; overrides the image's entrypoint
     command: [/etc/postgrest/postgrest.conf]  # optional; overrides the image's command
     environment: { PGRST_DB_MAX_ROWS: 1000 }
-    allowUnfilteredWrites: false  # optional; true lets a DELETE without a filter delete all rows (docs/supabase.md)
+    allowUnfilteredWrites: false  # optional; true lets a DELETE without a filter delete all rows (docs/setup/supabase.md)
     volumes: ["./rest:/etc/postgrest:ro"]   # optional; ./ is the project directory
     # Optional. Use `test`, as in Compose, or `path`. Without a health check, a running service counts as ready.
     health: { test: [CMD, postgrest, --ready], interval: 5s, timeout: 3s, retries: 3, startPeriod: 1m }
@@ -471,7 +471,7 @@ rollout:
   preferredLeader: postgres-1  # optional; the member that should be the leader when an apply finishes
   # preferredZone: fsn1        # instead of preferredLeader: the zone in which the leader should run
   # Optional. How quickly the cluster fails over when the leader stops responding: fast, balanced or
-  # conservative. Default: fast, or balanced across zones or public addresses. docs/failover.md describes the risk of each.
+  # conservative. Default: fast, or balanced across zones or public addresses. docs/operate/failover.md describes the risk of each.
   failover: balanced
 
 # Optional. Hazards that `apply` needs no --accept for. Copy the line that the plan prints; it counts for one change.

@@ -1,4 +1,4 @@
-/// How long whoever answers us may take. docs/security.md lists it for people.
+/// How long whoever answers us may take. docs/operate/security.md lists it for people.
 enum Limits {
     /// The connection, the keys and each credential may take as long as the node's `connectTimeout`.
     /// A whole login, with the look for its address and all tries, may take so many times as long.

@@ -1,5 +1,5 @@
 /// What one connection may cost, so that no server holds up the others. The integers are bytes.
-/// docs/security.md lists it for people.
+/// docs/operate/security.md lists it for people.
 ///
 /// How long a login or a command may take is said with each of them.
 package struct SSHLimits: Sendable {

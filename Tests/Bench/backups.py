@@ -30,7 +30,7 @@ SECRETS = """secrets:
   store-secret: { env: BACKUP_SECRET_KEY }
   backup-key: { env: BACKUP_ENCRYPTION_KEY }
 """
-# As docs/restore.md has it, "Without Matriarch".
+# As docs/repair/restore.md has it, "Without Matriarch".
 SETTINGS = """
 set -a; . /etc/backups/store.env
 WALG_LIBSODIUM_KEY=$(printf %s "$ENCRYPTION_KEY" | sha256sum | cut -d' ' -f1)

@@ -3,7 +3,7 @@ import TestProcesses
 import Testing
 
 extension LabTests {
-    /// Each command of docs/backups.md and docs/restore.md is typed here. Times, addresses and
+    /// Each command of docs/operate/backups.md and docs/repair/restore.md is typed here. Times, addresses and
     /// names come from what earlier ones print, as a person takes them from there.
     @Suite(.serialized) struct BackupPageTests {
         private static let moment = "2026-12-22T14:03:11Z"

@@ -3,7 +3,7 @@ import TestProcesses
 import Testing
 
 extension LabTests {
-    /// S18 on real servers: the changes that docs/changes.md lists as "no disruption".
+    /// S18 on real servers: the changes that docs/change/image-updates.md lists as "no disruption".
     @Suite(.serialized, DefaultCluster.Scope()) struct HarmlessChangesTests {
         private typealias Edits = KeyValuePairs<String, String>
 

@@ -21,11 +21,7 @@ final class Page {
     let manifest: String
 
     init(_ names: String..., for manifest: Manifest) throws {
-        text = try names.map {
-            try String(
-                contentsOf: Repository.root.appending(path: "docs/\($0).md"), encoding: .utf8)
-        }
-        .joined(separator: "\n")
+        text = try names.map(Manual.text).joined(separator: "\n")
         self.manifest = try manifest.write()
         blocks = text.components(separatedBy: "\n\n").filter { $0.hasPrefix("    ") }
             .map { String($0.dropFirst(4)).replacing("\n    ", with: "\n") }

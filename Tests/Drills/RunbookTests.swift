@@ -1,7 +1,7 @@
 import Testing
 
 extension LabTests {
-    /// docs/runbook.md is read at 3 a.m.: each of its commands is typed here, in its order.
+    /// docs/repair/runbook.md is read at 3 a.m.: each of its commands is typed here, in its order.
     @Suite(.serialized) struct RunbookTests {
         @Test("every command of the runbook does what it is there for")
         func runbook() throws {

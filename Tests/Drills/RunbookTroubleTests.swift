@@ -3,7 +3,7 @@ import TestProcesses
 import Testing
 
 extension LabTests {
-    /// For each problem, `status` reports its code, and the remedy in docs/problems.md works.
+    /// For each problem, `status` reports its code, and the remedy in docs/reference/problems.md works.
     @Suite(.serialized) struct RunbookTroubleTests {
         private static let status = "matriarch status cluster.yaml"
 

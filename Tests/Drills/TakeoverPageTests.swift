@@ -29,7 +29,7 @@ struct HandMade: CustomTestStringConvertible {
 }
 
 extension LabTests {
-    /// docs/takeover.md, typed by somebody who has one server's address and nothing else.
+    /// docs/setup/takeover.md, typed by somebody who has one server's address and nothing else.
     @Suite(.serialized) struct TakeoverPageTests {
         @Test(
             "a cluster made by hand must be taken over with one attempt at each command",

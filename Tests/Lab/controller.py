@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """controller.py PROGRAM MANIFEST [MINUTES]
 
-Types docs/controller.md in front of the lab's cluster, which is as MANIFEST says and has backups. With
+Types docs/automate/controller.md in front of the lab's cluster, which is as MANIFEST says and has backups. With
 MINUTES it then goes on for so long: faults, edits, two controllers and a person who applies, beside a writer.
 """
 
@@ -24,7 +24,7 @@ sys.dont_write_bytecode = True
 from browser import Browser  # noqa: E402
 
 LAB = pathlib.Path(__file__).resolve().parent
-PAGE = (LAB.parents[1] / "docs/controller.md").read_text()
+PAGE = (LAB.parents[1] / "docs/automate/controller.md").read_text()
 BLOCKS = [re.sub(r"(?m)^    ", "", block) for block in PAGE.split("\n\n") if block.startswith("    ")]
 PLACE = "http://127.0.0.1:9817"
 

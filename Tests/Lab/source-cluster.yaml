@@ -34,7 +34,7 @@ postgres:
   roles:
     app: { password: { secret: app } }
     reports: { password: { secret: reports }, reads: [crm] }
-  # docs/migrate.md asks for these two settings.
+  # docs/setup/migrate.md asks for these two settings.
   configuration:
     ignore_slots: [{ type: logical, plugin: pgoutput }]
     postgresql: { parameters: { wal_level: logical } }

@@ -1,6 +1,6 @@
 # The simple pipeline for GitHub Actions. Copy it to .github/workflows/database.yml. A pull request gets its plan
 # as a comment, a merge to the main branch is applied, and a weekly job renews the certificates that are due.
-# Matriarch's docs/pipelines.md explains the secrets, the variables and the placeholder OWNER/matriarch@COMMIT.
+# Matriarch's docs/automate/pipelines.md explains the secrets, the variables and the placeholder OWNER/matriarch@COMMIT.
 #
 # This pipeline trusts everyone who can push a branch. They can edit this workflow and read its secrets, and
 # therefore have root access to the servers. If that is not acceptable, use the hardened pipeline in github-actions.yml.

@@ -1,5 +1,5 @@
 # The hardened pipeline for GitHub Actions. Copy it to .github/workflows/database.yml. If everyone who can push a
-# branch is trusted with the servers, github-actions-simple.yml is enough. Matriarch's docs/pipelines.md explains both.
+# branch is trusted with the servers, github-actions-simple.yml is enough. Matriarch's docs/automate/pipelines.md explains both.
 #
 # A pull request gets its plan as a comment. After a merge, the main branch is planned again, and that plan is
 # applied once a reviewer approves it. An hourly run renews the certificates that are due, and fails if the cluster
@@ -17,7 +17,7 @@
 #   environments   Restrict all three to the main branch. Do not copy their secrets to the repository secrets,
 #                  which every branch can read. In a private repository, environments require a paid plan.
 #     database-look  No reviewers. Secret DATABASE_LOOK_KEY: the read-only SSH key for the plan host.
-#                    Variable DATABASE_LOOKOUT: the plan host, as user@host. docs/pipelines.md explains both.
+#                    Variable DATABASE_LOOKOUT: the plan host, as user@host. docs/automate/pipelines.md explains both.
 #     database-plan  No reviewers. Secret DATABASE_PLAN_KEY: the SSH key that can only request the plan of the
 #                    main branch. Secret DATABASE_RENEW_KEY: the SSH key that can only request the renewal of
 #                    certificates. Variable DATABASE_LOOKOUT: as above.

@@ -1,6 +1,6 @@
 # The simple pipeline for GitLab CI/CD. Copy it to .gitlab-ci.yml. A merge request shows its plan in the job log, a
 # merge to the default branch is applied, and a scheduled pipeline renews the certificates that are due. Matriarch's
-# docs/pipelines.md explains the setup.
+# docs/automate/pipelines.md explains the setup.
 #
 # This pipeline trusts everyone who can push a branch. They can edit this file and read the SSH key, and therefore
 # have root access to the servers. If that is not acceptable, use the hardened pipeline in gitlab-ci.yml.

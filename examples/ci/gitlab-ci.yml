@@ -1,5 +1,5 @@
 # The hardened pipeline for GitLab CI/CD. If everyone who can push a branch is trusted with the servers,
-# gitlab-ci-simple.yml is enough. Matriarch's docs/pipelines.md explains both.
+# gitlab-ci-simple.yml is enough. Matriarch's docs/automate/pipelines.md explains both.
 #
 # A merge request gets its plan as a comment. On the main branch, a person starts the apply manually. A scheduled
 # pipeline for the main branch (Build > Pipeline schedules) renews the certificates that are due, and fails if the
@@ -23,7 +23,7 @@
 #     database             Mark it as Protected. Needs matriarch, from a package or in the image that
 #                          packaging/Dockerfile builds. It must reach the plan host and the servers.
 #   variables
-#     DATABASE_LOOK_KEY    Type file. The read-only SSH key for the plan host (see docs/pipelines.md). Do not
+#     DATABASE_LOOK_KEY    Type file. The read-only SSH key for the plan host (see docs/automate/pipelines.md). Do not
 #                          protect it, because merge request pipelines do not receive protected variables.
 #     DATABASE_LOOKOUT     The plan host, as user@host.
 #     COMMENT_TOKEN        Masked. A project access token with the api scope and the Reporter role. With a higher

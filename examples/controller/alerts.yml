@@ -1,5 +1,5 @@
 # Prometheus alert rules for the controller (`matriarch watch`) itself. The rules for its clusters are in
-# ../monitoring/alerts.yml. Each runbook_url is a path in Matriarch's source tree: see docs/monitoring.md.
+# ../monitoring/alerts.yml. Each runbook_url is a path in Matriarch's source tree: see docs/operate/monitoring.md.
 groups:
   - name: matriarch-watch
     rules:
@@ -11,7 +11,7 @@ groups:
           summary: 'The controller cannot use its repository, policy, state directory or webhook, or a manifest'
           description: >-
             The web page and the log of the controller show the problem and its cause.
-          runbook_url: 'docs/controller.md#troubleshooting'
+          runbook_url: 'docs/automate/controller.md#troubleshooting'
       - alert: ControllerIsStuck
         expr: max by (cluster) (matriarch_watch_state{state=~"blocked|failed|unknown"}) > 0
         for: 30m
@@ -21,7 +21,7 @@ groups:
           description: >-
             The plan is blocked, an apply failed, or the cluster could not be checked. The web page of the
             controller shows the reason.
-          runbook_url: 'docs/controller.md#troubleshooting'
+          runbook_url: 'docs/automate/controller.md#troubleshooting'
       # If the policy sets a long interval in `every`, raise the limit of 1800 seconds accordingly.
       - alert: ControllerDoesNotLook
         expr: >-
@@ -34,4 +34,4 @@ groups:
           summary: 'The controller is not running, or has not checked a cluster for 30 minutes'
           description: >-
             Problems are neither reported nor repaired.
-          runbook_url: 'docs/controller.md#troubleshooting'
+          runbook_url: 'docs/automate/controller.md#troubleshooting'

@@ -1,4 +1,4 @@
-# A Spilo image with current packages, and with additional extensions. Matriarch's docs/upgrades.md explains its use.
+# A Spilo image with current packages, and with additional extensions. Matriarch's docs/change/upgrades.md explains its use.
 #
 #   docker build --pull --no-cache --build-arg EXTENSIONS="hypopg rum" -t REGISTRY/database:2026-12-27 .
 #

@@ -17,7 +17,7 @@ tests:
               description: >-
                 Applications are failing now. Run `matriarch status` for the cause, and
                 `matriarch explain cluster` for the related problem codes.
-              runbook_url: 'docs/problems.md#kind-cluster'
+              runbook_url: 'docs/reference/problems.md#kind-cluster'
   - name: a problem that alternates between warning and critical pages only once
     interval: 1m
     input_series:
@@ -35,7 +35,7 @@ tests:
                 The member is still starting, or it has failed. Its server log shows the reason. Run
                 `matriarch status` for the cause, and `matriarch explain replica` for the related problem
                 codes.
-              runbook_url: 'docs/problems.md#kind-replica'
+              runbook_url: 'docs/reference/problems.md#kind-replica'
       - eval_time: 15m
         alertname: ReplicaBroken
         exp_alerts: &both
@@ -80,7 +80,7 @@ tests:
               summary: 'Disk docker on db-1 is predicted to be full within two days'
               description: >-
                 PostgreSQL and etcd stop when the disk is full. For remedies, run `matriarch explain disk`.
-              runbook_url: 'docs/problems.md#kind-disk'
+              runbook_url: 'docs/reference/problems.md#kind-disk'
   - name: missing metrics raise an alert
     interval: 1m
     input_series: []
@@ -94,7 +94,7 @@ tests:
               description: >-
                 The metrics are absent or more than ten minutes old, so the clusters are not being monitored.
                 Check the controller, or the cron job that runs `matriarch status`.
-              runbook_url: 'docs/monitoring.md#missing-metrics'
+              runbook_url: 'docs/operate/monitoring.md#missing-metrics'
   - name: lasting drift raises an alert, and a rollout does not
     interval: 1m
     input_series:
@@ -111,4 +111,4 @@ tests:
               summary: 'Cluster orders has differed from its manifest for two hours'
               description: >-
                 A change was not applied, or a server was changed manually. Run `matriarch plan` to see what differs.
-              runbook_url: 'docs/apply.md#drift'
+              runbook_url: 'docs/change/apply.md#drift'

@@ -1,7 +1,7 @@
 # Prometheus alert rules for the metrics of `matriarch status --format prometheus` and `matriarch watch`.
 # Matriarch decides what is a problem and how severe it is, so there are no thresholds to configure here.
 #
-# Each runbook_url is a path in Matriarch's source tree. docs/monitoring.md explains the setup, and how to turn
+# Each runbook_url is a path in Matriarch's source tree. docs/operate/monitoring.md explains the setup, and how to turn
 # these paths into links to your own copy of the manual.
 #
 # A problem that can be either a warning or critical has one rule for each severity. Prometheus treats a change
@@ -19,7 +19,7 @@ groups:
           description: >-
             Applications are failing now. Run `matriarch status` for the cause, and
             `matriarch explain cluster` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-cluster'
+          runbook_url: 'docs/reference/problems.md#kind-cluster'
       - alert: ConnectionsUsedUp
         expr: matriarch_concern{kind="connections"} > 0
         for: 3m
@@ -29,7 +29,7 @@ groups:
           description: >-
             When all connections are in use, new clients are refused or have to wait. Run `matriarch status`
             for the cause, and `matriarch explain connections` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-connections'
+          runbook_url: 'docs/reference/problems.md#kind-connections'
       - alert: ConnectionsUsedUp
         expr: max_over_time(matriarch_concern{kind="connections"}[2m]) == 2 and matriarch_concern{kind="connections"} > 0
         for: 3m
@@ -45,7 +45,7 @@ groups:
             There is no automatic failover while Patroni is paused. Resume Patroni if the pause is no longer
             needed. Run `matriarch status` for the cause, and `matriarch explain pause` for the related
             problem codes.
-          runbook_url: 'docs/problems.md#kind-pause'
+          runbook_url: 'docs/reference/problems.md#kind-pause'
       - alert: ReplicaBroken
         expr: matriarch_concern{kind="replica"} > 0
         for: 5m
@@ -55,7 +55,7 @@ groups:
           description: >-
             The member is still starting, or it has failed. Its server log shows the reason. Run
             `matriarch status` for the cause, and `matriarch explain replica` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-replica'
+          runbook_url: 'docs/reference/problems.md#kind-replica'
       - alert: ReplicaBroken
         expr: max_over_time(matriarch_concern{kind="replica"}[4m]) == 2 and matriarch_concern{kind="replica"} > 0
         for: 5m
@@ -70,7 +70,7 @@ groups:
           description: >-
             Failover is not possible, so writes will fail if the leader goes down. Run `matriarch status` for
             the cause, and `matriarch explain successor` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-successor'
+          runbook_url: 'docs/reference/problems.md#kind-successor'
       - alert: NobodyCouldTakeOver
         expr: max_over_time(matriarch_concern{kind="successor"}[4m]) == 2 and matriarch_concern{kind="successor"} > 0
         for: 5m
@@ -85,7 +85,7 @@ groups:
           description: >-
             Recreating the container would delete the data. Run `matriarch status` for the cause, and
             `matriarch explain data` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-data'
+          runbook_url: 'docs/reference/problems.md#kind-data'
       - alert: DataDamaged
         expr: matriarch_concern{kind="damage"} > 0
         for: 5m
@@ -96,7 +96,7 @@ groups:
             The disk or the memory of its server may be faulty. The status output says where to find an intact
             copy. Run `matriarch status` for the cause, and `matriarch explain damage` for the related problem
             codes.
-          runbook_url: 'docs/problems.md#kind-damage'
+          runbook_url: 'docs/reference/problems.md#kind-damage'
       - alert: TransactionNumbersRunOut
         expr: matriarch_concern{kind="wraparound"} > 0
         for: 10m
@@ -107,7 +107,7 @@ groups:
             PostgreSQL refuses writes when it runs out of transaction IDs, and recovery takes hours. Run
             `matriarch status` for the cause, and `matriarch explain wraparound` for the related problem
             codes.
-          runbook_url: 'docs/problems.md#kind-wraparound'
+          runbook_url: 'docs/reference/problems.md#kind-wraparound'
       - alert: TransactionNumbersRunOut
         expr: max_over_time(matriarch_concern{kind="wraparound"}[4m]) == 2 and matriarch_concern{kind="wraparound"} > 0
         for: 10m
@@ -122,7 +122,7 @@ groups:
           description: >-
             Each leader change disconnects all sessions. The usual cause is a slow disk under etcd. Run
             `matriarch status` for the cause, and `matriarch explain lead` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-lead'
+          runbook_url: 'docs/reference/problems.md#kind-lead'
       - alert: LeadMovesOften
         expr: max_over_time(matriarch_concern{kind="lead"}[4m]) == 2 and matriarch_concern{kind="lead"} > 0
         for: 5m
@@ -137,7 +137,7 @@ groups:
           description: >-
             With asynchronous replication, the most recent commits may have been lost. Run `matriarch status`
             for the cause, and `matriarch explain rewind` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-rewind'
+          runbook_url: 'docs/reference/problems.md#kind-rewind'
       - alert: ErrorReported
         expr: matriarch_concern{kind="error"} > 0
         for: 5m
@@ -146,7 +146,7 @@ groups:
           summary: '{{ $labels.object }} keeps logging an error, or has an invalid configuration'
           description: >-
             Run `matriarch status` for the error, and `matriarch explain error` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-error'
+          runbook_url: 'docs/reference/problems.md#kind-error'
       - alert: ErrorReported
         expr: max_over_time(matriarch_concern{kind="error"}[4m]) == 2 and matriarch_concern{kind="error"} > 0
         for: 5m
@@ -162,7 +162,7 @@ groups:
             PostgreSQL disconnects all sessions when one of its processes dies. Check whether the memory limit
             is too low. Run `matriarch status` for the cause, and `matriarch explain crash` for the related
             problem codes.
-          runbook_url: 'docs/problems.md#kind-crash'
+          runbook_url: 'docs/reference/problems.md#kind-crash'
       - alert: ProcessKilled
         expr: max_over_time(matriarch_concern{kind="crash"}[4m]) == 2 and matriarch_concern{kind="crash"} > 0
         for: 5m
@@ -177,7 +177,7 @@ groups:
           description: >-
             If etcd loses quorum, Patroni cannot elect a leader. Run `matriarch status` for the cause, and
             `matriarch explain etcd` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-etcd'
+          runbook_url: 'docs/reference/problems.md#kind-etcd'
       - alert: EtcdMemberBroken
         expr: max_over_time(matriarch_concern{kind="etcd"}[4m]) == 2 and matriarch_concern{kind="etcd"} > 0
         for: 5m
@@ -193,7 +193,7 @@ groups:
             A full etcd database rejects writes, and Patroni then cannot elect a leader. Run
             `matriarch status` for the cause, and `matriarch explain etcd_space` for the related problem
             codes.
-          runbook_url: 'docs/problems.md#kind-etcd_space'
+          runbook_url: 'docs/reference/problems.md#kind-etcd_space'
       - alert: EtcdFillsUp
         expr: max_over_time(matriarch_concern{kind="etcd_space"}[4m]) == 2 and matriarch_concern{kind="etcd_space"} > 0
         for: 5m
@@ -208,7 +208,7 @@ groups:
           description: >-
             Clients that use this container are affected. Run `matriarch status` for the cause, and
             `matriarch explain part` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-part'
+          runbook_url: 'docs/reference/problems.md#kind-part'
       - alert: ContainerBroken
         expr: max_over_time(matriarch_concern{kind="part"}[4m]) == 2 and matriarch_concern{kind="part"} > 0
         for: 5m
@@ -223,7 +223,7 @@ groups:
           description: >-
             When the disk is full, PostgreSQL refuses writes and etcd stops. Run `matriarch status` for the
             cause, and `matriarch explain disk` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-disk'
+          runbook_url: 'docs/reference/problems.md#kind-disk'
       - alert: DiskFillsUp
         expr: max_over_time(matriarch_concern{kind="disk"}[4m]) == 2 and matriarch_concern{kind="disk"} > 0
         for: 5m
@@ -239,7 +239,7 @@ groups:
             Recent transactions cannot be restored from the archive, and unarchived WAL is filling the disk.
             Run `matriarch status` for the cause, and `matriarch explain archive` for the related problem
             codes.
-          runbook_url: 'docs/problems.md#kind-archive'
+          runbook_url: 'docs/reference/problems.md#kind-archive'
       - alert: ArchiveBehind
         expr: max_over_time(matriarch_concern{kind="archive"}[4m]) == 2 and matriarch_concern{kind="archive"} > 0
         for: 5m
@@ -253,7 +253,7 @@ groups:
           summary: 'Cluster {{ $labels.cluster }} has no backups'
           description: >-
             Run `matriarch status` for the cause, and `matriarch explain backup` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-backup'
+          runbook_url: 'docs/reference/problems.md#kind-backup'
       - alert: BackupBroken
         expr: matriarch_concern{kind="backup"} > 1
         for: 5m
@@ -263,7 +263,7 @@ groups:
           description: >-
             If the servers are lost, recent transactions may be lost with them. Run `matriarch status` for the
             cause, and `matriarch explain backup` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-backup'
+          runbook_url: 'docs/reference/problems.md#kind-backup'
       - alert: SlotKeepsLog
         expr: matriarch_concern{kind="slot"} > 0
         for: 10m
@@ -273,7 +273,7 @@ groups:
           description: >-
             The retained WAL fills the disk until the consumer of the slot catches up or the slot is dropped.
             Run `matriarch status` for the cause, and `matriarch explain slot` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-slot'
+          runbook_url: 'docs/reference/problems.md#kind-slot'
       - alert: SlotKeepsLog
         expr: max_over_time(matriarch_concern{kind="slot"}[4m]) == 2 and matriarch_concern{kind="slot"} > 0
         for: 10m
@@ -288,7 +288,7 @@ groups:
           description: >-
             The side that accepts writes retains WAL until the other side catches up. Run `matriarch status`
             for the cause, and `matriarch explain migration` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-migration'
+          runbook_url: 'docs/reference/problems.md#kind-migration'
       - alert: MigrationStalled
         expr: max_over_time(matriarch_concern{kind="migration"}[4m]) == 2 and matriarch_concern{kind="migration"} > 0
         for: 10m
@@ -303,7 +303,7 @@ groups:
           description: >-
             If the primary site is lost now, a promotion loses more commits or is impossible. Run
             `matriarch status` for the cause, and `matriarch explain site` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-site'
+          runbook_url: 'docs/reference/problems.md#kind-site'
       - alert: StandbySiteBehind
         expr: max_over_time(matriarch_concern{kind="site"}[4m]) == 2 and matriarch_concern{kind="site"} > 0
         for: 10m
@@ -319,7 +319,7 @@ groups:
             The transaction holds its locks and prevents VACUUM from removing dead rows. Run
             `matriarch status` for the cause, and `matriarch explain transaction` for the related problem
             codes.
-          runbook_url: 'docs/problems.md#kind-transaction'
+          runbook_url: 'docs/reference/problems.md#kind-transaction'
       - alert: TransactionForgotten
         expr: max_over_time(matriarch_concern{kind="transaction"}[4m]) == 2 and matriarch_concern{kind="transaction"} > 0
         # A critical transaction has already blocked other sessions for a minute.
@@ -335,7 +335,7 @@ groups:
           description: >-
             A prepared transaction holds its locks, even across a restart. Run `matriarch status` for the
             cause, and `matriarch explain prepared` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-prepared'
+          runbook_url: 'docs/reference/problems.md#kind-prepared'
       - alert: PreparedTransactionForgotten
         expr: max_over_time(matriarch_concern{kind="prepared"}[4m]) == 2 and matriarch_concern{kind="prepared"} > 0
         for: 10m
@@ -351,7 +351,7 @@ groups:
             Clients that verify the certificate cannot connect while it is expired or invalid. Run
             `matriarch status` for the cause, and `matriarch explain certificate` for the related problem
             codes. `matriarch renew` renews the certificates that are due or have expired.
-          runbook_url: 'docs/problems.md#kind-certificate'
+          runbook_url: 'docs/reference/problems.md#kind-certificate'
       - alert: CertificateEnds
         expr: max_over_time(matriarch_concern{kind="certificate"}[4m]) == 2 and matriarch_concern{kind="certificate"} > 0
         for: 1h
@@ -366,7 +366,7 @@ groups:
           description: >-
             Without the rules, anyone who can reach the server can reach the ports of the cluster. Run
             `matriarch status` for the cause, and `matriarch explain firewall` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-firewall'
+          runbook_url: 'docs/reference/problems.md#kind-firewall'
       - alert: FirewallNotLoaded
         expr: max_over_time(matriarch_concern{kind="firewall"}[4m]) == 2 and matriarch_concern{kind="firewall"} > 0
         for: 10m
@@ -381,7 +381,7 @@ groups:
           description: >-
             Open sessions continue, but new ones fail. Run `matriarch status` for the cause, and
             `matriarch explain login` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-login'
+          runbook_url: 'docs/reference/problems.md#kind-login'
       - alert: ClocksDiffer
         expr: matriarch_concern{kind="clock"} > 0
         for: 10m
@@ -391,7 +391,7 @@ groups:
           description: >-
             Timestamps in logs and backups are wrong, and logins may fail. Run `matriarch status` for the
             cause, and `matriarch explain clock` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-clock'
+          runbook_url: 'docs/reference/problems.md#kind-clock'
       - alert: ServerInMaintenance
         expr: matriarch_concern{kind="maintenance"} > 0
         for: 1h
@@ -402,7 +402,7 @@ groups:
             No container of the cluster is running on this server. End the maintenance if the work is
             finished. Run `matriarch status` for the cause, and `matriarch explain maintenance` for the
             related problem codes.
-          runbook_url: 'docs/problems.md#kind-maintenance'
+          runbook_url: 'docs/reference/problems.md#kind-maintenance'
       - alert: UndeclaredMember
         expr: matriarch_concern{kind="undeclared"} > 0
         for: 1h
@@ -412,7 +412,7 @@ groups:
           description: >-
             An apply may remove this member. Run `matriarch status` for the cause, and
             `matriarch explain undeclared` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-undeclared'
+          runbook_url: 'docs/reference/problems.md#kind-undeclared'
       - alert: CheckFailing
         expr: matriarch_concern{kind="check"} > 0
         for: 15m
@@ -422,7 +422,7 @@ groups:
           description: >-
             Something has stopped working, such as a replica's WAL replay. Run `matriarch status` for the cause,
             and `matriarch explain check` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-check'
+          runbook_url: 'docs/reference/problems.md#kind-check'
       - alert: NoSecurityFixes
         expr: matriarch_concern{kind="version"} > 0
         for: 1h
@@ -432,7 +432,7 @@ groups:
           description: >-
             This version no longer receives security fixes. Run `matriarch status` for the cause,
             and `matriarch explain version` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-version'
+          runbook_url: 'docs/reference/problems.md#kind-version'
       - alert: PostgresUnasked
         expr: matriarch_concern{kind="unasked"} > 0
         for: 10m
@@ -443,7 +443,7 @@ groups:
             Problems such as long transactions, inactive replication slots and exhausted connections cannot be
             detected there. Run `matriarch status` for the cause, and `matriarch explain unasked` for the
             related problem codes.
-          runbook_url: 'docs/problems.md#kind-unasked'
+          runbook_url: 'docs/reference/problems.md#kind-unasked'
       - alert: ServerUnseen
         expr: matriarch_concern{kind="unseen"} > 0
         for: 5m
@@ -453,7 +453,7 @@ groups:
           description: >-
             Its state is unknown, so problems there cannot be detected. Run `matriarch status` for the cause,
             and `matriarch explain unseen` for the related problem codes.
-          runbook_url: 'docs/problems.md#kind-unseen'
+          runbook_url: 'docs/reference/problems.md#kind-unseen'
       # Two hours outlast an ordinary rollout. Raise the time if changes wait for a maintenance window.
       - alert: ClusterDrifted
         expr: matriarch_steps_to_declared > 0
@@ -463,7 +463,7 @@ groups:
           summary: 'Cluster {{ $labels.cluster }} has differed from its manifest for two hours'
           description: >-
             A change was not applied, or a server was changed manually. Run `matriarch plan` to see what differs.
-          runbook_url: 'docs/apply.md#drift'
+          runbook_url: 'docs/change/apply.md#drift'
       # Predicts when the disk will be full. Waiting for an hour distinguishes a trend from a burst of writes.
       - alert: DiskFullSoon
         expr: >-
@@ -476,7 +476,7 @@ groups:
           summary: 'Disk {{ $labels.disk }} on {{ $labels.node }} is predicted to be full within two days'
           description: >-
             PostgreSQL and etcd stop when the disk is full. For remedies, run `matriarch explain disk`.
-          runbook_url: 'docs/problems.md#kind-disk'
+          runbook_url: 'docs/reference/problems.md#kind-disk'
       # Without current metrics, the rules above are blind. node_exporter reports the age of each metrics file.
       - alert: StatusMissing
         expr: >-
@@ -490,4 +490,4 @@ groups:
           description: >-
             The metrics are absent or more than ten minutes old, so the clusters are not being monitored.
             Check the controller, or the cron job that runs `matriarch status`.
-          runbook_url: 'docs/monitoring.md#missing-metrics'
+          runbook_url: 'docs/operate/monitoring.md#missing-metrics'

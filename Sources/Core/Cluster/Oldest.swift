@@ -1,4 +1,4 @@
-/// The oldest versions that checks let pass. The table of docs/compatibility.md is held to them.
+/// The oldest versions that checks let pass. The table of docs/reference/compatibility.md is held to them.
 enum Oldest: String, CaseIterable {
     /// Before, it has no `up --pull`.
     case compose = "2.8"

@@ -116,7 +116,7 @@ package final class Concerns: Stage {
         tell(
             code: .postgresEndOfLife, .version, .warning, of: cluster,
             "PostgreSQL no longer receives security fixes: the cluster runs \(age.words)",
-            remedy: "upgrade to a newer major version (see docs/upgrades.md)")
+            remedy: "upgrade to a newer major version (see docs/change/upgrades.md)")
     }
 
     // MARK: - Its parts

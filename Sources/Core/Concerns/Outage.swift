@@ -146,7 +146,7 @@ extension Concerns {
             remedy: servers.isEmpty
                 ? "keep the removed servers switched off, and \(recover)"
                 : "bring \(servers.joined(separator: " or ")) back. If that is impossible, remove the lost"
-                    + " servers from the manifest (docs/replace-server.md), and \(recover)")
+                    + " servers from the manifest (docs/repair/replace-server.md), and \(recover)")
     }
 
     // MARK: - The way to it

@@ -48,7 +48,7 @@ extension Hazard {
         case .adopt:
             (
                 "The servers have containers or files that Matriarch did not create.",
-                "Check that they belong to this cluster; see docs/takeover.md."
+                "Check that they belong to this cluster; see docs/setup/takeover.md."
             )
         case .singleCopy:
             (
@@ -61,23 +61,23 @@ extension Hazard {
                 "Containers accept connections that the manifest does not allow. If no earlier manifest"
                     + " allowed them either, they stay open until you accept this hazard, and the rest of"
                     + " the plan is applied meanwhile.",
-                "Check that no client relies on these connections; see docs/network.md."
+                "Check that no client relies on these connections; see docs/operate/network.md."
             )
         case .loginOptions:
             (
                 "PgBouncer ignores the settings in a client's options parameter today, and will apply or refuse them.",
-                "Check which settings your clients send; see docs/pooler.md."
+                "Check which settings your clients send; see docs/setup/pooler.md."
             )
         case .poolMode:
             (
                 "The manifest gives a running PgBouncer another pool_mode. Without that setting, it means session mode.",
-                "To keep the current mode, add the line that the plan prints; see docs/pooler.md."
+                "To keep the current mode, add the line that the plan prints; see docs/setup/pooler.md."
             )
         case .collation:
             (
                 "The new image sorts text differently. Without this hazard, apply stops at the step that"
                     + " compares the images.",
-                "Prepare to reindex all databases; see docs/changes.md."
+                "Prepare to reindex all databases; see docs/change/image-updates.md."
             )
         case .repeated:
             (
@@ -88,7 +88,7 @@ extension Hazard {
         case .passwords:
             (
                 "The password of the superuser or of the replication user changes.",
-                "Check that the new secret is intended; see docs/passwords.md."
+                "Check that the new secret is intended; see docs/operate/secrets.md."
             )
         case .endSessions:
             (
@@ -98,7 +98,7 @@ extension Hazard {
         case .authority:
             (
                 "Another CA signs the certificates, or the previous CA is no longer trusted.",
-                "Make all clients trust the new CA; see docs/tls.md."
+                "Make all clients trust the new CA; see docs/operate/tls.md."
             )
         case .openPorts:
             (
@@ -110,12 +110,12 @@ extension Hazard {
                 "A step upgrades PostgreSQL or etcd, enables TLS, extends the object lock of backups, or brings an image"
                     + " with which Spilo updates TimescaleDB or PostGIS. Or a migration's source cannot follow the"
                     + " cluster after the cutover.",
-                "Try the change on a staging cluster; see docs/rollback.md."
+                "Try the change on a staging cluster; see docs/change/rollback.md."
             )
         case .replicaIdentity:
             (
                 "The source of a migration has tables without a primary key, which get REPLICA IDENTITY FULL.",
-                "Add primary keys where you can; see docs/migrate.md."
+                "Add primary keys where you can; see docs/setup/migrate.md."
             )
         case .sourceLogins:
             (
@@ -139,18 +139,18 @@ extension Hazard {
                     + " WAL archiving end. Or the leader changes while WAL archiving fails, so that earlier backups"
                     + " cannot be restored to any time after that gap.",
                 "Check that you no longer need these backups, and keep their encryption keys if you do. If archiving"
-                    + " fails, repair it first, or take a backup afterwards; see docs/backups.md."
+                    + " fails, repair it first, or take a backup afterwards; see docs/operate/backups.md."
             )
         case .backupKey:
             (
                 "The backup encryption key differs from the servers' key, or encryption is switched on or"
                     + " off. The servers keep the previous key, and the plan takes a full backup.",
-                "If this is a mistake, restore the secret. Otherwise, keep a copy of both keys; see docs/backups.md."
+                "If this is a mistake, restore the secret. Otherwise, keep a copy of both keys; see docs/operate/backups.md."
             )
         case .unfinished:
             (
                 "The servers record an upgrade, a migration or a restore that is not finished. The operation may make it harder to finish or to roll back.",
-                "Finish that procedure first if you can; see docs/operations.md."
+                "Finish that procedure first if you can; see docs/operate/operations.md."
             )
         case .unfenced:
             (

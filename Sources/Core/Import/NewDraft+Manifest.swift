@@ -32,7 +32,7 @@ extension NewDraft {
             "settings", line: [.init(PoolMode.setting, mode.rawValue)])
         settings.comments = [
             mode == .session
-                ? "A switchover disconnects clients. In transaction mode, they wait instead; see docs/pooler.md."
+                ? "A switchover disconnects clients. In transaction mode, they wait instead; see docs/setup/pooler.md."
                 : "In this mode, \(PoolMode.restriction)."
         ]
         let fields = [
@@ -50,7 +50,7 @@ extension NewDraft {
             pooler(on: proxy.nodes.map(\.rawValue), mode: .transaction)
         ]).text
         return
-            "\n# With PgBouncer, no transactions fail during a switchover. See docs/pooler.md.\n"
+            "\n# With PgBouncer, no transactions fail during a switchover. See docs/setup/pooler.md.\n"
             + block.split(separator: "\n").map { "# \($0)\n" }.joined()
     }
 

@@ -102,7 +102,8 @@ package struct NewFeatures: Sendable {
 
     var backups: ManifestTree.Field? {
         guard let storage else {
-            return declinesBackups ? .init(declining: .backups, "See docs/backups.md.") : nil
+            return declinesBackups
+                ? .init(declining: .backups, "See docs/operate/backups.md.") : nil
         }
         func secret(_ key: String, _ name: String) -> ManifestTree.Field {
             .init(key, line: [.init("secret", name)])

@@ -6,7 +6,7 @@ package struct NewManifest: Sendable {
     /// Whether a server lacks something that `prepare` provides.
     package var needsPreparation = false
 
-    /// Those of README, and of docs/applications.md.
+    /// Those of README, and of docs/setup/applications.md.
     static let images = (
         etcd: "quay.io/coreos/etcd:v3.5.33", postgres: "ghcr.io/zalando/spilo-18:4.1-p2",
         haproxy: "haproxy:3.2", pooler: "edoburu/pgbouncer:v1.26.1-p0"
@@ -60,7 +60,7 @@ package struct NewManifest: Sendable {
         if desired.undecided.contains(.backups) {
             notes.append(
                 "the cluster has no backups, so status warns until you declare them or write backups: none"
-                    + " (docs/backups.md)")
+                    + " (docs/operate/backups.md)")
         }
     }
 
@@ -207,7 +207,7 @@ struct NewDraft {
         guard features.usesPublicAddresses else { return }
         notes.append(
             "the servers have no private network, so they connect over their public addresses."
-                + " The manifest requires TLS and enables the firewall (docs/regions.md)")
+                + " The manifest requires TLS and enables the firewall (docs/setup/regions.md)")
         if features.clients.isEmpty {
             notes.append(
                 "no application can connect until you add its address to firewall.clients")

@@ -8,7 +8,7 @@ supabase:
   auth:
     EVERY_NODE
     image: supabase/gotrue:v2.197.0
-    # To allow sign-ups, set your site's URL and a mail server. See docs/supabase.md.
+    # To allow sign-ups, set your site's URL and a mail server. See docs/setup/supabase.md.
     environment:
       GOTRUE_SITE_URL: "http://localhost:3000"
       GOTRUE_DISABLE_SIGNUP: true

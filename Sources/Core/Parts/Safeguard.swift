@@ -78,7 +78,7 @@ struct SafeguardStage: Stage {
                 code: .unsafeManifest, "pooler.settings.server_reset_query_always",
                 seen: "it discards the settings that a client sends at login, such as search_path",
                 expected: "session mode for applications that keep state in their sessions",
-                remedy: "Remove this setting, and see docs/pooler.md to choose a mode.")
+                remedy: "Remove this setting, and see docs/setup/pooler.md to choose a mode.")
         }
     }
 

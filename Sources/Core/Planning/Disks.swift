@@ -167,6 +167,6 @@ extension Draft {
             (path == nil
                 ? "\(key) is not set, but the existing \(what) of \(names) stays on its own disk"
                 : "\(key) applies to new members only, so the existing \(what) of \(names) is not moved")
-                + (mayMove ? ". To move \(first), see docs/disks.md" : ""))
+                + (mayMove ? ". To move \(first), see docs/setup/sizing.md" : ""))
     }
 }

@@ -7,7 +7,7 @@ extension ProblemCode {
             fails.
             """,
         remedy: """
-            Run a restore test at least that often, or let a controller run it (docs/controller.md). The test \
+            Run a restore test at least that often, or let a controller run it (docs/automate/controller.md). The test \
             restores the latest backup into a separate container and checks the data:
 
                 matriarch backup verify cluster.yaml
@@ -35,7 +35,7 @@ extension ProblemCode {
             "The restored data has errors": the message names the relations. The member that took the backup probably \
             has the same corruption. Check it with `matriarch verify --checksums MEMBER`, and see the code \
             `data-corruption`. If the report mentions the collation version, the indexes may only need to be rebuilt \
-            (docs/changes.md). Then create a new backup.
+            (docs/change/image-updates.md). Then create a new backup.
 
             For errors in accessing the bucket, see `matriarch explain backup-storage-unavailable`.
             """)
@@ -105,7 +105,7 @@ extension ProblemCode {
         remedy: """
             Free up disk space on the server. `matriarch restore --forget --accept data-loss` deletes the data that \
             earlier restores and recoveries kept. Alternatively, omit `--in-place` to restore a copy on another \
-            server (docs/restore.md).
+            server (docs/repair/restore.md).
             """)
 
     static let restoreUndoImpossible = Self(
@@ -117,7 +117,7 @@ extension ProblemCode {
             """,
         remedy: """
             If a server is unreachable, make it reachable. Otherwise, restore the previous data from object storage \
-            with `matriarch restore --to latest --in-place --from DATA`, or undo the restore manually (docs/restore.md).
+            with `matriarch restore --to latest --in-place --from DATA`, or undo the restore manually (docs/repair/restore.md).
             """)
 
     static let checkRestoreTest = Self(

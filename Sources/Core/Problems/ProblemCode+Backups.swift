@@ -87,7 +87,7 @@ extension ProblemCode {
             `backups` key at all.
             """,
         remedy: """
-            Declare `backups` (docs/backups.md), or write `backups: none` if the cluster needs none from Matriarch. \
+            Declare `backups` (docs/operate/backups.md), or write `backups: none` if the cluster needs none from Matriarch. \
             If backups are declared, fix the cause that the backup program reports, if any; \
             `matriarch explain backup-storage-unavailable` explains its messages. Then create a backup:
 
@@ -152,7 +152,7 @@ extension ProblemCode {
             longer than `backups.retention`. If the credentials must not have delete permission, expire old \
             objects with a lifecycle rule for only the backups' prefix, `[PREFIX/]NAME/`, and set \
             `backups.retention` to a longer period than the rule uses. A rule for the whole bucket would also delete \
-            Supabase's uploads. See docs/backups.md#lifecycle-rules.
+            Supabase's uploads. See docs/operate/backups.md#lifecycle-rules.
             """)
 
     static let backupUnencrypted = Self(
@@ -222,6 +222,6 @@ extension ProblemCode {
             """,
         remedy: """
             Back up the volume separately, or configure Storage's S3 backend before the first upload. See \
-            docs/supabase.md.
+            docs/setup/supabase.md.
             """)
 }

@@ -5,7 +5,7 @@ extension ProblemCode {
         cause: """
             PostgreSQL with all connections in use, Supabase's services, etcd and the proxies together need more \
             memory than the server has. The kernel may kill processes under load. The total is an estimate, which \
-            docs/sizing.md explains.
+            docs/setup/sizing.md explains.
             """,
         remedy: """
             Use a larger server, move services to another server, or lower `max_connections`, `work_mem` or \
@@ -32,7 +32,7 @@ extension ProblemCode {
             """,
         remedy: """
             Add the line from the note to the manifest, and apply. You can also lower the services' pools, with the \
-            variables in docs/sizing.md.
+            variables in docs/setup/sizing.md.
             """)
 
     static let poolSmallerThanPossible = Self(

@@ -52,7 +52,7 @@ extension ProblemCode {
             if PgBouncer's pools could be much larger.
             """,
         remedy: """
-            Add the line from the warning to the manifest, and apply. docs/sizing.md explains the calculation.
+            Add the line from the warning to the manifest, and apply. docs/setup/sizing.md explains the calculation.
             """)
 
     static let checkReboot = Self(
@@ -65,7 +65,7 @@ extension ProblemCode {
             `matriarch-handover.service` is not enabled. A reboot is then no better than a power cut for clients.
             """,
         remedy: """
-            Run `matriarch prepare`, which restarts nothing. docs/operations.md shows how to install the unit \
+            Run `matriarch prepare`, which restarts nothing. docs/operate/operations.md shows how to install the unit \
             manually. To change only the kernel setting, on any system, run as root \
             (with `ipv6` for an IPv6 address):
 

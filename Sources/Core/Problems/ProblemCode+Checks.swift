@@ -26,7 +26,7 @@ extension ProblemCode {
         remedy: """
             Run `matriarch status`. A member that names a different leader may be cut off from etcd: check its log \
             with `matriarch logs`. If several members report being the leader, do not restart anything manually; see \
-            docs/runbook.md.
+            docs/repair/runbook.md.
             """)
 
     static let checkServers = Self(
@@ -83,7 +83,7 @@ extension ProblemCode {
             """,
         remedy: """
             To lose no confirmed commit, set `postgres.synchronous: true` and apply, which restarts nothing. See \
-            docs/failover.md#synchronous-replication.
+            docs/operate/failover.md#synchronous-replication.
             """)
 
     static let checkFence = Self(
@@ -204,8 +204,8 @@ extension ProblemCode {
         "check-data-volumes", "All data is in volumes",
         cause: """
             The check fails if a PostgreSQL member, an etcd member or Supabase's storage keeps its data inside its \
-            container instead of a volume. That includes the WAL and [tablespaces](disks.md#tablespaces). Recreating or \
-            removing that container would delete the data.
+            container instead of a volume. That includes the WAL and tablespaces (docs/setup/sizing.md#tablespaces). \
+            Recreating or removing that container would delete the data.
             """,
         remedy: """
             Move the data into a volume, for PostgreSQL at `\(Spilo.paths.volume)`, one member at a time, ending with the \
@@ -253,7 +253,7 @@ extension ProblemCode {
             """,
         remedy: """
             Terminate sessions that are not needed. If the application needs that many, raise `max_connections` or \
-            add a pooler (docs/pooler.md).
+            add a pooler (docs/setup/pooler.md).
             """)
 
     static let checkWraparound = Self(
@@ -296,7 +296,7 @@ extension ProblemCode {
             the manifest has `postgres.updates: none`.
             """,
         remedy: """
-            Set `postgres.updates` to today's date and apply, or upgrade to a newer major version. See docs/upgrades.md.
+            Set `postgres.updates` to today's date and apply, or upgrade to a newer major version. See docs/change/upgrades.md.
             """)
 
     static let checkMemberCertificates = Self(
@@ -340,7 +340,7 @@ extension ProblemCode {
             """,
         remedy: """
             For a path through `supabase_privileged_role`, give migrations a role of their own, as \
-            docs/supabase.md describes. Otherwise, run `REVOKE` or `ALTER ROLE … NOSUPERUSER NOCREATEROLE` with \
+            docs/setup/supabase.md describes. Otherwise, run `REVOKE` or `ALTER ROLE … NOSUPERUSER NOCREATEROLE` with \
             `matriarch psql`. If the role is meant to be an administrator, declare `createrole: true` or \
             `memberOf: [postgres]` for it. No apply revokes the path by itself.
             """)
@@ -364,6 +364,6 @@ extension ProblemCode {
             that have no backup.
             """,
         remedy: """
-            List several servers under each service's `nodes` (docs/supabase.md).
+            List several servers under each service's `nodes` (docs/setup/supabase.md).
             """)
 }

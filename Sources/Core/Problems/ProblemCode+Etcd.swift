@@ -231,7 +231,7 @@ extension ProblemCode {
             """,
         remedy: """
             To upgrade, set `etcd.image` to the intermediate version that the message names, and apply. Then set \
-            the target version, and apply again (docs/changes.md).
+            the target version, and apply again (docs/change/image-updates.md).
 
             If the manifest's image is older than the data, keep the newer image. To downgrade, run \
             `etcdctl downgrade enable VERSION`, manually switch one member to the older image, and apply.

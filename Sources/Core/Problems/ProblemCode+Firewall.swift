@@ -61,7 +61,7 @@ extension ProblemCode {
             The manifest has a `firewall` block, which requires the `nft` program on every server.
             """,
         remedy: """
-            Install the `nftables` package on the server, or run `matriarch prepare` (docs/start.md).
+            Install the `nftables` package on the server, or run `matriarch prepare` (docs/start/first-cluster.md).
             """)
 
     static let hostFirewallPresent = Self(
@@ -72,7 +72,7 @@ extension ProblemCode {
             publishes bypass its input rules.
             """,
         remedy: """
-            No action is needed. Use the manifest's `firewall` block for the cluster's ports (docs/network.md).
+            No action is needed. Use the manifest's `firewall` block for the cluster's ports (docs/operate/network.md).
             """)
 
     static let ufwBlocksContainers = Self(

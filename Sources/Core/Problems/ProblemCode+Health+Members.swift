@@ -23,7 +23,7 @@ extension ProblemCode {
             a paused container. If the problem began with a new image or setting, first revert \
             that change.
 
-            If the server is down, bring it back or replace it (docs/replace-server.md).
+            If the server is down, bring it back or replace it (docs/repair/replace-server.md).
             """)
 
     static let patroniNotResponding = Self(
@@ -108,7 +108,7 @@ extension ProblemCode {
 
                 matriarch logs cluster.yaml postgres etcd --grep leader --since 24h
 
-            Give etcd its own disk, or set `rollout.failover: conservative` (docs/failover.md). You \
+            Give etcd its own disk, or set `rollout.failover: conservative` (docs/operate/failover.md). You \
             can also set `ETCD_HEARTBEAT_INTERVAL: 500` and `ETCD_ELECTION_TIMEOUT: 5000` in \
             `etcd.environment`. With `failsafe_mode: true` in `postgres.configuration`, the leader \
             keeps running without etcd while it can reach every replica.
@@ -128,7 +128,7 @@ extension ProblemCode {
             """,
         remedy: """
             Move the data into a volume mounted at `\(Spilo.paths.volume)`, one member at a time, ending with \
-            the leader. For a tablespace, see [Tablespaces](disks.md#tablespaces). Until then, do not run \
+            the leader. For a tablespace, see docs/setup/sizing.md#tablespaces. Until then, do not run \
             `docker compose up` or `down` on that server.
             """)
 

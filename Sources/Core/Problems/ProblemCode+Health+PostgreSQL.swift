@@ -15,7 +15,7 @@ extension ProblemCode {
                 matriarch psql cluster.yaml -- -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'app' AND state = 'idle'"
 
             If the application needs that many connections, raise `max_connections` or add a \
-            pooler (docs/pooler.md). HAProxy's limit for each port is `haproxy.maxConnections`.
+            pooler (docs/setup/pooler.md). HAProxy's limit for each port is `haproxy.maxConnections`.
             """)
 
     static let dataCorruption = Self(
@@ -31,7 +31,7 @@ extension ProblemCode {
         remedy: """
             If the member is the leader, run `matriarch switchover` first. Then replace its data \
             with `matriarch rebuild cluster.yaml MEMBER`. A restart does not help. If the cluster \
-            has only one member, restore a backup from before the corruption (docs/restore.md).
+            has only one member, restore a backup from before the corruption (docs/repair/restore.md).
 
             To name the damaged relations, or to clear the report after you have rebuilt an index \
             or dropped a table, verify all of the member's pages:
@@ -122,7 +122,7 @@ extension ProblemCode {
             """,
         remedy: """
             Check which variables your version of Spilo supports, correct them and apply. \
-            Alternatively, use `backups` (docs/backups.md).
+            Alternatively, use `backups` (docs/operate/backups.md).
             """)
 
     static let customCertificateExpiring = Self(
@@ -148,7 +148,7 @@ extension ProblemCode {
             `status` reports this as a warning.
             """,
         remedy: """
-            Upgrade to a newer major version (docs/upgrades.md).
+            Upgrade to a newer major version (docs/change/upgrades.md).
             """)
 
     static let statisticsUnavailable = Self(

@@ -44,7 +44,7 @@ extension ProblemCode {
                 matriarch restart cluster.yaml haproxy@db-1
 
             If `matriarch verify --write` reports `refused` or `timeout`, check the firewall \
-            (docs/network.md). If every check passes, check the network between the client and the \
+            (docs/operate/network.md). If every check passes, check the network between the client and the \
             servers.
             """)
 
@@ -59,7 +59,7 @@ extension ProblemCode {
             `status` reports this as a warning.
             """,
         remedy: """
-            Complete the remaining takeover steps (docs/takeover.md).
+            Complete the remaining takeover steps (docs/setup/takeover.md).
             """)
 
     static let outOfMemory = Self(

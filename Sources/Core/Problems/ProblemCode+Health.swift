@@ -33,7 +33,7 @@ extension ProblemCode {
         remedy: """
             Wait for the election, or bring back a member that `status` names. If members or etcd \
             are stopped, run `matriarch start cluster.yaml`. Otherwise read the logs, and see what \
-            a recovery would do (docs/recover.md):
+            a recovery would do (docs/repair/recover.md):
 
                 matriarch logs cluster.yaml postgres --errors
                 matriarch recover cluster.yaml --dry-run
@@ -51,7 +51,7 @@ extension ProblemCode {
             problem persists, stop your applications from writing if you can. Do not restart \
             members manually, and do not resume a paused Patroni: it would discard the rows of one \
             of these members. Compare their data, then choose the member to keep \
-            (docs/recover.md):
+            (docs/repair/recover.md):
 
                 matriarch recover cluster.yaml --dry-run
             """)
@@ -72,7 +72,7 @@ extension ProblemCode {
         remedy: """
             Check the leader's log, load and disk. Do not restart a leader that is starting: crash \
             recovery would begin again. To promote a replica now, run the `matriarch switchover` \
-            command that `status` prints (docs/operations.md). With synchronous replication, that \
+            command that `status` prints (docs/operate/operations.md). With synchronous replication, that \
             loses no confirmed commit.
             """)
 
@@ -99,7 +99,7 @@ extension ProblemCode {
 
                 matriarch recover cluster.yaml --dry-run
 
-            See docs/replace-server.md#if-there-is-no-leader.
+            See docs/repair/replace-server.md#if-there-is-no-leader.
             """)
 
     static let memberRewound = Self(
@@ -187,7 +187,7 @@ extension ProblemCode {
             """,
         remedy: """
             If the database no longer has to be closed, run the command from the message. If it was dropped, \
-            restore it (docs/restore.md). To start with an empty one, list it under `postgres.databases` and apply.
+            restore it (docs/repair/restore.md). To start with an empty one, list it under `postgres.databases` and apply.
             """)
 
     static let collationMismatch = Self(
@@ -233,7 +233,7 @@ extension ProblemCode {
             If no replica is streaming, repair one; `matriarch plan` shows how. If none can return \
             soon, apply the setting that `status` prints, which lets commits return without a \
             standby. New rows then exist on only one server. If the replicas' servers are lost for \
-            good, see docs/replace-server.md.
+            good, see docs/repair/replace-server.md.
             """)
 
     static let noRouteToLeader = Self(
@@ -260,7 +260,7 @@ extension ProblemCode {
             """,
         remedy: """
             Mount the missing disk and restart docker. If the data is really lost, restore it from \
-            the backups (docs/restore.md):
+            the backups (docs/repair/restore.md):
 
                 matriarch restore cluster.yaml --to latest --in-place --accept data-loss
             """)

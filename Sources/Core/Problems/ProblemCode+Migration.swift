@@ -32,7 +32,7 @@ extension ProblemCode {
             The role need not be a superuser, but must be able to start replication, create a \
             publication, act as the owner of every table, and see every row.
             """,
-        remedy: "Run the statement that the message names in the source (docs/migrate.md).")
+        remedy: "Run the statement that the message names in the source (docs/setup/migrate.md).")
 
     static let migrationData = Self(
         "migration-data", "The source has data that logical replication cannot carry",

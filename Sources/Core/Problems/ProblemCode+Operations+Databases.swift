@@ -43,7 +43,7 @@ extension ProblemCode {
         remedy: """
             Use a current gateway configuration from `examples/supabase`, which refuses such requests, or an image \
             that includes `safeupdate`. The note remains if the gateway's rules are in a mounted file. To accept \
-            the risk instead, set `allowUnfilteredWrites: true` under `supabase.rest` (docs/supabase.md).
+            the risk instead, set `allowUnfilteredWrites: true` under `supabase.rest` (docs/setup/supabase.md).
             """)
 
     static let extensionsUpdated = Self(

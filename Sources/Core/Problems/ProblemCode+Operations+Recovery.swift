@@ -21,7 +21,7 @@ extension ProblemCode {
         remedy: """
             If etcd has lost all its data, run `matriarch apply`, which recreates etcd and starts the members in \
             the right order. Otherwise run `matriarch recover`, which compares the members' data and lets you \
-            choose (docs/recover.md). Do not start members manually.
+            choose (docs/repair/recover.md). Do not start members manually.
             """)
 
     static let cannotKeepMember = Self(

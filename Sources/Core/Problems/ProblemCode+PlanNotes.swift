@@ -21,7 +21,7 @@ extension ProblemCode {
             """,
         remedy: """
             No action is needed. To bring an existing cluster fully under Matriarch's management, see \
-            docs/takeover.md.
+            docs/setup/takeover.md.
             """)
 
     static let notInManifest = Self(
@@ -114,7 +114,7 @@ extension ProblemCode {
             """,
         remedy: """
             To get a plan that can be applied, provide the secrets and run `matriarch plan` without \
-            `--without-secrets`. See docs/pipelines.md.
+            `--without-secrets`. See docs/automate/pipelines.md.
             """)
 
     static let procedureUnfinished = Self(
@@ -125,6 +125,6 @@ extension ProblemCode {
             """,
         remedy: """
             Finish an upgrade with `matriarch apply`, a migration with `matriarch migrate finish`, and a restore by \
-            repeating its command. docs/operations.md lists what each command does meanwhile.
+            repeating its command. docs/operate/operations.md lists what each command does meanwhile.
             """)
 }

@@ -29,7 +29,7 @@ extension ProblemCode {
             """,
         remedy: """
             Run `matriarch apply`. It renames the schema to `untrusted_pooler_N`, and creates a new schema and \
-            function. Then change the passwords of all roles (docs/passwords.md).
+            function. Then change the passwords of all roles (docs/operate/secrets.md).
             """)
 
     static let poolerUndeclaredDatabases = Self(
@@ -72,7 +72,7 @@ extension ProblemCode {
 
                 matriarch restart cluster.yaml pooler
 
-            docs/pooler.md lists the settings that PgBouncer applies. For any other setting, or with an older \
+            docs/setup/pooler.md lists the settings that PgBouncer applies. For any other setting, or with an older \
             image, use `ALTER ROLE … SET`, or `SET LOCAL` in the transaction.
             """)
 
@@ -101,7 +101,7 @@ extension ProblemCode {
 
                 matriarch psql cluster.yaml -- -c 'SELECT pid, usename, datname, state, wait_event, xact_start, query FROM pg_stat_activity'
 
-            If the load is normal, raise `pooler.poolSize` and `max_connections` (docs/pooler.md). If only one \
+            If the load is normal, raise `pooler.poolSize` and `max_connections` (docs/setup/pooler.md). If only one \
             role waits, raise its `connectionLimit`, or `max_user_connections` in `pooler.settings`.
             """)
 
@@ -119,6 +119,6 @@ extension ProblemCode {
 
             `server login has been failing` means that there is no leader, or that the password of \
             `matriarch_pooler` is wrong. `matriarch apply` resets that password. If clients are waiting, look for \
-            long transactions, and check the pool size (docs/pooler.md).
+            long transactions, and check the pool size (docs/setup/pooler.md).
             """)
 }

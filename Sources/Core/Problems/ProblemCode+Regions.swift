@@ -68,7 +68,7 @@ extension ProblemCode {
             election timeouts and ten round trips. With shorter values, a brief delay in the network causes an \
             unnecessary failover.
             """,
-        remedy: "Set the values that the message names, and apply (docs/regions.md).")
+        remedy: "Set the values that the message names, and apply (docs/setup/regions.md).")
 
     static let synchronousCommitDelay = Self(
         "synchronous-commit-delay", "Each commit waits for a round trip to another server",
@@ -87,7 +87,7 @@ extension ProblemCode {
             they could not elect a leader that accepts writes, or if HAProxy or PgBouncer runs only in that zone.
             """,
         remedy: """
-            If a member is down, repair it. Otherwise, spread the cluster over three zones (docs/regions.md).
+            If a member is down, repair it. Otherwise, spread the cluster over three zones (docs/setup/regions.md).
             """)
 
     static let checkRoundTrips = Self(
@@ -97,7 +97,7 @@ extension ProblemCode {
             of etcd, Patroni and HAProxy. The result is unknown if a handshake gets no answer within two seconds, \
             or if a server does not have bash.
             """,
-        remedy: "Set the values that the message names, and apply (docs/regions.md).")
+        remedy: "Set the values that the message names, and apply (docs/setup/regions.md).")
 
     static let checkLargePackets = Self(
         "check-large-packets", "Large packets pass between the containers",

@@ -23,7 +23,7 @@ extension ProblemCode {
             """,
         remedy: """
             The note says what is kept. Add the option that it names, or remove the object manually if you no longer \
-            need it (docs/destroy.md).
+            need it (docs/change/destroy.md).
             """)
 
     static let keptDataMisplaced = Self(

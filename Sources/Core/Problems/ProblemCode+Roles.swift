@@ -27,7 +27,7 @@ extension ProblemCode {
 
             To rotate the password, apply with `--accept passwords`. The members are recreated, with one switchover, \
             and logins with the old password fail. A cluster with one member also needs `--accept outage`. See \
-            docs/passwords.md.
+            docs/operate/secrets.md.
             """)
 
     static let passwordMismatchNoLeader = Self(
@@ -39,7 +39,7 @@ extension ProblemCode {
             """,
         remedy: """
             Set the secrets back to the current passwords, and apply. Change the passwords once the cluster has a \
-            leader (docs/passwords.md).
+            leader (docs/operate/secrets.md).
             """)
 
     static let passwordChangeInterrupted = Self(
@@ -73,7 +73,7 @@ extension ProblemCode {
             """,
         remedy: """
             When you log in, type `&amp;` for `&`, `&lt;` for `<`, `&gt;` for `>`, `&quot;` for `"` and `&#x27;` for \
-            `'`. Alternatively, change to a password without these characters (docs/passwords.md).
+            `'`. Alternatively, change to a password without these characters (docs/operate/secrets.md).
             """)
 
     static let rolePasswordChanges = Self(
@@ -85,7 +85,7 @@ extension ProblemCode {
             """,
         remedy: """
             Apply when you can also update the applications that log in as this role. To rotate a password without \
-            failed logins, add a second role, move the applications to it, and drop the first role (docs/passwords.md).
+            failed logins, add a second role, move the applications to it, and drop the first role (docs/operate/secrets.md).
             """)
 
     static let roleUnknown = Self(
@@ -128,7 +128,7 @@ extension ProblemCode {
                 REASSIGN OWNED BY old_role TO new_role;
                 DROP OWNED BY old_role;
 
-            See docs/applications.md.
+            See docs/setup/applications.md.
             """)
 
     static let roleRestrictionsLifted = Self(
@@ -139,7 +139,7 @@ extension ProblemCode {
             """,
         remedy: """
             First declare the role as `name: { login: false }`, and apply. Then remove or drop it. To lift the \
-            restrictions and still allow logins, declare it as `name: {}`. See docs/applications.md.
+            restrictions and still allow logins, declare it as `name: {}`. See docs/setup/applications.md.
             """)
 
     static let nothingToDrop = Self(
@@ -155,7 +155,7 @@ extension ProblemCode {
             leader runs.
             """,
         remedy: """
-            Correct the name, or use an image that includes the extension (docs/extensions.md). To list the \
+            Correct the name, or use an image that includes the extension (docs/setup/extensions.md). To list the \
             available extensions:
 
                 matriarch psql cluster.yaml -- -c 'TABLE pg_available_extensions'
@@ -169,7 +169,7 @@ extension ProblemCode {
             """,
         remedy: """
             Remove `pg_cron` from the database's `extensions`, and schedule its jobs with \
-            `cron.schedule_in_database` (docs/extensions.md).
+            `cron.schedule_in_database` (docs/setup/extensions.md).
             """)
 
     static let databaseLocaleDiffers = Self(
@@ -204,7 +204,7 @@ extension ProblemCode {
         remedy: """
             Apply during a quiet period. As soon as a member with the new image is the leader, run \
             `REINDEX DATABASE name` in every database. On PostgreSQL 15 and later, then run \
-            `ALTER DATABASE name REFRESH COLLATION VERSION`. See docs/changes.md.
+            `ALTER DATABASE name REFRESH COLLATION VERSION`. See docs/change/image-updates.md.
             """)
 
     static let secretUnresolved = Self(
@@ -216,7 +216,7 @@ extension ProblemCode {
             """,
         remedy: """
             Declare the secret with `command:` to get its value from a program. If the text itself is the secret, \
-            put it in single quotes in the secrets file. See docs/secrets.md.
+            put it in single quotes in the secrets file. See docs/operate/secrets.md.
             """)
 
     static let rolePasswordChanged = Self(

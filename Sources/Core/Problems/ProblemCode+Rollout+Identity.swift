@@ -9,7 +9,7 @@ extension ProblemCode {
             """,
         remedy: """
             Set `name` and `project` to the values of the running cluster; `matriarch import` \
-            shows them (docs/takeover.md). If the manifest describes a different cluster, give it \
+            shows them (docs/setup/takeover.md). If the manifest describes a different cluster, give it \
             a different `project.name`.
             """)
 
@@ -33,7 +33,7 @@ extension ProblemCode {
         remedy: """
             Declare the etcd that the members use: in `etcd.members` under its existing names, or \
             in `etcd.endpoints` if it is external. `matriarch import` writes these keys \
-            (docs/takeover.md).
+            (docs/setup/takeover.md).
             """)
 
     static let etcdV3Required = Self(
@@ -78,7 +78,7 @@ extension ProblemCode {
             """,
         remedy: """
             If the server has just been shut down for good, wait until Patroni forgets the member. This happens \
-            when the member's `ttl` expires, after 30 seconds by default (docs/replace-server.md).
+            when the member's `ttl` expires, after 30 seconds by default (docs/repair/replace-server.md).
 
             Otherwise, add the server back to `nodes`. Pin the members to the other servers or lower \
             `postgres.replicas`, and apply to remove the member. Then remove the server from \

@@ -22,7 +22,7 @@ extension ProblemCode {
             """,
         remedy: """
             If you need their rows, run `ALTER TABLE name SET LOGGED` or dump the tables before \
-            you apply. Otherwise, list them in `postgres.disposable.tables` (docs/changes.md).
+            you apply. Otherwise, list them in `postgres.disposable.tables` (docs/change/image-updates.md).
             """)
 
     static let slotsLost = Self(
@@ -37,7 +37,7 @@ extension ProblemCode {
             Declare all listed slots in `postgres.slots`, and apply that change on its own first. \
             List those that may be lost in `postgres.disposable.slots`. \
             To preserve the position of physical slots, use an image with Patroni 3.2 or later \
-            (docs/changes.md).
+            (docs/change/image-updates.md).
             """)
 
     static let sessionsTerminated = Self(
@@ -141,7 +141,7 @@ extension ProblemCode {
             space than that copy needs.
             """,
         remedy: """
-            Free up disk space, mount a larger disk (docs/disks.md), or put the member on \
+            Free up disk space, mount a larger disk (docs/setup/sizing.md), or put the member on \
             another server.
             """)
 
@@ -164,7 +164,7 @@ extension ProblemCode {
             change the major version.
             """,
         remedy: """
-            No action is needed. To move to another major version, see docs/upgrades.md.
+            No action is needed. To move to another major version, see docs/change/upgrades.md.
             """)
 
     static let majorVersionMismatch = Self(
@@ -176,7 +176,7 @@ extension ProblemCode {
             """,
         remedy: """
             Use an image that includes the running version. Remove `PGVERSION` from the manifest, \
-            or set it to that version. For major upgrades, see docs/upgrades.md.
+            or set it to that version. For major upgrades, see docs/change/upgrades.md.
             """)
 
     static let planAgain = Self(
@@ -247,7 +247,7 @@ extension ProblemCode {
             """,
         remedy: """
             Repair etcd; Matriarch does not manage an external etcd. If it requires credentials, \
-            restore a copy alongside the cluster (docs/restore.md), or use `patronictl`.
+            restore a copy alongside the cluster (docs/repair/restore.md), or use `patronictl`.
             """)
 
     static let replicaSharesServer = Self(
@@ -256,6 +256,6 @@ extension ProblemCode {
             Both members compete for the server's memory and disk, and they fail together.
             """,
         remedy: """
-            To gain redundancy, add a server to `nodes` before you add the replica (docs/scaling.md).
+            To gain redundancy, add a server to `nodes` before you add the replica (docs/change/scaling.md).
             """)
 }

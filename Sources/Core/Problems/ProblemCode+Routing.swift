@@ -72,7 +72,7 @@ extension ProblemCode {
             """,
         remedy: """
             Run `matriarch plan`, which lists open ports. If it lists none, give the servers a `privateAddress`, \
-            or check the firewall (docs/network.md).
+            or check the firewall (docs/operate/network.md).
             """)
 
     static let setupCheckFailed = Self(
@@ -89,7 +89,7 @@ extension ProblemCode {
         "os-unsupported", "prepare does not support the server's operating system",
         cause:
             "`matriarch prepare` installs packages with apt, so it supports only Debian and Ubuntu.",
-        remedy: "Prepare the server manually. docs/start.md lists the requirements.")
+        remedy: "Prepare the server manually. docs/start/first-cluster.md lists the requirements.")
 
     static let dockerIsSnap = Self(
         "docker-is-snap", "Docker is installed as a snap",

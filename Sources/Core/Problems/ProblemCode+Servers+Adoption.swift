@@ -9,7 +9,7 @@ extension ProblemCode {
             """,
         remedy: """
             To manage the existing cluster, set the `name` and `project` that the message shows, or generate a \
-            manifest with `matriarch import` (docs/takeover.md). Only containers that compose created can be \
+            manifest with `matriarch import` (docs/setup/takeover.md). Only containers that compose created can be \
             adopted.
 
             To create a separate cluster, give it a different name, set `project: { name: NAME }`, and use free \
@@ -24,7 +24,7 @@ extension ProblemCode {
             """,
         remedy: """
             If it is a member, declare it under `postgres.members` as the message shows, or run `matriarch import` \
-            (docs/takeover.md). Otherwise declare it under `services`, or move it to another compose project.
+            (docs/setup/takeover.md). Otherwise declare it under `services`, or move it to another compose project.
             """)
 
     static let otherDatabases = Self(
@@ -48,7 +48,7 @@ extension ProblemCode {
             """,
         remedy: """
             If Patroni runs in a container of the compose project, declare that service under `postgres.members`, \
-            or run `matriarch import` (docs/takeover.md). A Patroni instance outside docker cannot be adopted; use \
+            or run `matriarch import` (docs/setup/takeover.md). A Patroni instance outside docker cannot be adopted; use \
             other servers.
             """)
 

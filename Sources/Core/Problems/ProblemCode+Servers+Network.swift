@@ -56,7 +56,7 @@ extension ProblemCode {
             """,
         remedy: """
             Apply with `--accept close-ports`, which publishes the ports on the private address only \
-            (docs/network.md).
+            (docs/operate/network.md).
             """)
 
     static let etcdLoopbackOnly = Self(
@@ -81,7 +81,7 @@ extension ProblemCode {
             """,
         remedy: """
             Review the plan with `--accept close-ports`, then apply it with that flag. The affected containers are \
-            recreated one at a time (docs/network.md).
+            recreated one at a time (docs/operate/network.md).
             """)
 
     static let plaintextAllowed = Self(
@@ -113,6 +113,6 @@ extension ProblemCode {
             clients may depend on such connections, so Matriarch does not refuse them without your consent.
             """,
         remedy: """
-            Switch all clients to TLS, then apply with `--accept close-ports` (docs/network.md).
+            Switch all clients to TLS, then apply with `--accept close-ports` (docs/operate/network.md).
             """)
 }

@@ -10,7 +10,7 @@ extension ProblemCode {
             `PGROOT` and `PGDATA` must not change. For etcd, the data directory itself must be a mount.
             """,
         remedy: """
-            For a tablespace, declare its mount again, or [move the tablespace](disks.md#tablespaces). \
+            For a tablespace, declare its mount again, or move the tablespace (docs/setup/sizing.md#tablespaces). \
             For a data directory, switch over first if the member is the leader. Stop the container, move the data \
             into a dedicated volume, and start the container manually with that volume at the path in the message. \
             Then apply again.
@@ -38,7 +38,7 @@ extension ProblemCode {
             """,
         remedy: """
             If the container is this member, declare the member by its service name. `matriarch import` writes a \
-            manifest with the existing names (docs/takeover.md).
+            manifest with the existing names (docs/setup/takeover.md).
             """)
 
     static let dataDirectoryNotEmpty = Self(
@@ -60,7 +60,7 @@ extension ProblemCode {
             under that path is empty or missing. The usual cause is a disk that was not mounted after a reboot.
             """,
         remedy: """
-            Mount the disk at that path, and apply again (docs/disks.md). Do not create a plain directory \
+            Mount the disk at that path, and apply again (docs/setup/sizing.md). Do not create a plain directory \
             instead: the data would be stored on the root file system.
             """)
 
@@ -81,7 +81,7 @@ extension ProblemCode {
             afterward. Matriarch never moves the data of an existing member.
             """,
         remedy: """
-            To move a member, remove it and its data, and apply so that it is created again; docs/disks.md has \
+            To move a member, remove it and its data, and apply so that it is created again; docs/setup/sizing.md has \
             the commands. Move one member at a time, and switch over before you move the leader. Never remove the \
             data of an etcd member unless etcd has at least three members and all are healthy.
             """)

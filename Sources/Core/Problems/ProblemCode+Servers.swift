@@ -28,7 +28,7 @@ extension ProblemCode {
         remedy: """
             The message gives the reason, such as an SSH timeout or a missing route. Check that `ssh SERVER \
             docker ps` works, and run the command again. If the server is permanently lost, make sure that it \
-            stays powered off, and replace it in the manifest (docs/replace-server.md).
+            stays powered off, and replace it in the manifest (docs/repair/replace-server.md).
             """)
 
     static let duplicateServer = Self(
@@ -50,7 +50,7 @@ extension ProblemCode {
             Every server needs docker and version 2 of the docker compose plugin.
             """,
         remedy: """
-            Install both on the server, or run `matriarch prepare` (docs/start.md).
+            Install both on the server, or run `matriarch prepare` (docs/start/first-cluster.md).
             """)
 
     static let fenceNeedsRoot = Self(
@@ -73,7 +73,7 @@ extension ProblemCode {
             """,
         remedy: """
             Use a server whose Docker daemon does not set `userns-remap`. Removing the setting from a server hides its \
-            existing containers and volumes, so treat that as replacing the server (docs/replace-server.md).
+            existing containers and volumes, so treat that as replacing the server (docs/repair/replace-server.md).
             """)
 
     static let removedServerCredentials = Self(
@@ -85,7 +85,7 @@ extension ProblemCode {
             """,
         remedy: """
             Erase the server's disks. If you cannot, or if the server was compromised, revoke its credentials as \
-            docs/replace-server.md describes.
+            docs/repair/replace-server.md describes.
             """)
 
     static let composeOutdated = Self(
@@ -95,7 +95,7 @@ extension ProblemCode {
             names both versions.
             """,
         remedy: """
-            Update the compose plugin on that server. docs/compatibility.md lists the supported versions.
+            Update the compose plugin on that server. docs/reference/compatibility.md lists the supported versions.
             """)
 
     static let portInUse = Self(

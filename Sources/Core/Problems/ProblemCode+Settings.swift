@@ -42,7 +42,7 @@ extension ProblemCode {
             """,
         remedy: """
             Wait for Patroni to elect a leader, which usually takes less than half a minute, and try again. If there \
-            is still no leader, run `matriarch status` and see docs/runbook.md.
+            is still no leader, run `matriarch status` and see docs/repair/runbook.md.
             """)
 
     static let slotsNeedWalLevel = Self(
@@ -117,7 +117,7 @@ extension ProblemCode {
             """,
         remedy: """
             Set `supabase.publicURL` to the URL at which browsers reach the gateway, such as \
-            `https://api.example.com` (docs/supabase.md).
+            `https://api.example.com` (docs/setup/supabase.md).
             """)
 
     static let supabasePlainGateway = Self(
@@ -128,7 +128,7 @@ extension ProblemCode {
             """,
         remedy: """
             Put a reverse proxy with a publicly trusted certificate in front of the gateway, and set \
-            `supabase.publicURL` to its `https://` URL (docs/supabase.md).
+            `supabase.publicURL` to its `https://` URL (docs/setup/supabase.md).
             """)
 
     static let supabaseUrlNotServed = Self(
@@ -139,7 +139,7 @@ extension ProblemCode {
             """,
         remedy: """
             Set `supabase.publicURL` to a load balancer or DNS name for all servers, and give your applications \
-            that URL (docs/supabase.md).
+            that URL (docs/setup/supabase.md).
             """)
 
     static let supabaseStudioPassword = Self(
@@ -160,7 +160,7 @@ extension ProblemCode {
             include them.
             """,
         remedy: """
-            Back up that volume yourself, or keep the uploads in object storage (docs/supabase.md).
+            Back up that volume yourself, or keep the uploads in object storage (docs/setup/supabase.md).
             """)
 
     static let settingOverridden = Self(

@@ -14,7 +14,7 @@ extension ProblemCode {
             needs the primary site.
             """,
         remedy: """
-            Declare both clusters as sites (docs/sites.md), and run the operation with the primary site's manifest. If \
+            Declare both clusters as sites (docs/setup/sites.md), and run the operation with the primary site's manifest. If \
             the primary site is lost, run `matriarch promote`. For a standby that you set up yourself, \
             `patronictl edit-config -s standby_cluster=null` promotes it.
             """)

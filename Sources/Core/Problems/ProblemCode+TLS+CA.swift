@@ -49,7 +49,7 @@ extension ProblemCode {
 
             Then apply with `--accept authority`: the servers trust both CAs and get new certificates. Apply with \
             that flag once more to stop trusting the old CA. Each of these applies recreates the etcd members one at \
-            a time. The old CA's key is not needed. See docs/tls.md.
+            a time. The old CA's key is not needed. See docs/operate/tls.md.
             """)
 
     static let caRotationBlocked = Self(
@@ -82,6 +82,6 @@ extension ProblemCode {
             """,
         remedy: """
             Give your applications the new CA's certificate. Then run `matriarch apply --accept authority` until the \
-            plan is empty (docs/tls.md).
+            plan is empty (docs/operate/tls.md).
             """)
 }

@@ -21,7 +21,7 @@ extension ProblemCode {
             """,
         remedy: """
             Run `matriarch renew`, which renews the certificate without a restart, and schedule that command \
-            (docs/certificates.md). After a change to `tls.lifetime`, run `matriarch apply` instead.
+            (docs/operate/tls.md). After a change to `tls.lifetime`, run `matriarch apply` instead.
             """)
 
     static let certificateExpired = Self(
@@ -118,7 +118,7 @@ extension ProblemCode {
             Provide the secret of the CA that signed the certificate, correct the clock if the message says so, and \
             run the command again.
 
-            If the secret is lost, rotate the CA (docs/tls.md). For a server in maintenance, first run `docker \
+            If the secret is lost, rotate the CA (docs/operate/tls.md). For a server in maintenance, first run `docker \
             compose start` in the project directory on that server. This ends the maintenance, so that `apply` \
             includes the server.
             """)
@@ -166,7 +166,7 @@ extension ProblemCode {
             etcd cluster. Otherwise, the members would contact each other over HTTP while all of them serve HTTPS.
             """,
         remedy: """
-            Apply the manifest without `tls` until etcd works again (docs/runbook.md). Then add `tls` and apply.
+            Apply the manifest without `tls` until etcd works again (docs/repair/runbook.md). Then add `tls` and apply.
             """)
 
     static let tlsRemoved = Self(

@@ -15,7 +15,7 @@ extension ProblemCode {
             """,
         remedy: """
             Remove the cause that the message names. To apply other changes first, set \
-            `postgres.version` to the running version (docs/upgrades.md).
+            `postgres.version` to the running version (docs/change/upgrades.md).
             """)
 
     static let upgradeExtensions = Self(
@@ -65,7 +65,7 @@ extension ProblemCode {
             """,
         remedy: """
             Make sure that the timeouts of your applications allow for the pause, and choose a \
-            quiet time (docs/upgrades.md).
+            quiet time (docs/change/upgrades.md).
             """)
 
     static let upgradeSideEffects = Self(
@@ -87,7 +87,7 @@ extension ProblemCode {
             replicas never has it.
             """,
         remedy: """
-            If no member has the data, restore a backup from before the upgrade (docs/upgrades.md).
+            If no member has the data, restore a backup from before the upgrade (docs/change/upgrades.md).
             """)
 
     static let upgradeDifferences = Self(

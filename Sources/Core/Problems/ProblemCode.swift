@@ -1,7 +1,7 @@
 /// The stable name of a problem, with its explanation.
 ///
 /// Blockers, concerns, notes and the checks of `verify` each carry a code. Messages may be reworded in any release,
-/// but a code keeps its meaning, so scripts and alerts can rely on it. `matriarch explain` and docs/problems.md are
+/// but a code keeps its meaning, so scripts and alerts can rely on it. `matriarch explain` and docs/reference/problems.md are
 /// both generated from these values.
 package struct ProblemCode: Hashable, Sendable, CustomStringConvertible {
     /// Lower-case words joined by hyphens: `replica-not-streaming`.

@@ -1,4 +1,4 @@
-/// The explanations of problem codes, as `matriarch explain` prints them and as docs/problems.md has them.
+/// The explanations of problem codes, as `matriarch explain` prints them and as docs/reference/problems.md has them.
 package enum ProblemReference {
     /// Every code, in the order of the reference page.
     package static var codes: [ProblemCode] { ProblemCode.topics.flatMap(\.codes) }
@@ -112,7 +112,7 @@ package enum ProblemReference {
 
     // MARK: - Markdown
 
-    /// The whole reference page. Its anchors are `#the-code` and `#kind-replica`; alert rules link to the latter.
+    /// The whole reference, which the manual splits by topic. Its anchors are `#the-code` and `#kind-replica`; alert rules link to the latter.
     package static var page: String {
         var parts = [introduction + "\n", "## Index by kind\n"]
         parts += Concern.Kind.allCases.sorted { $0.rawValue < $1.rawValue }.map { markdown(of: $0) }

@@ -1,4 +1,4 @@
-/// A cluster's status for Prometheus. Names and labels stay; docs/monitoring.md explains them.
+/// A cluster's status for Prometheus. Names and labels stay; docs/operate/monitoring.md explains them.
 extension ClusterStatus {
     /// Lines of Prometheus' text format, for node_exporter's textfile collector.
     package static func metrics(_ statuses: [ClusterStatus]) -> String {

@@ -37,7 +37,7 @@ extension ClusterStatus {
         if let services { facts.append(("services", services)) }
         facts += backups?.facts.map { ("backups", $0) } ?? []
         if !look.topology.desired.hasBackups, !look.plan.isAbsent {
-            facts.append(("backups", "none in the manifest; see docs/backups.md"))
+            facts.append(("backups", "none in the manifest; see docs/operate/backups.md"))
         }
         if let test = observed.lastFailoverTest { facts.append(("failover", test.text)) }
         if let test = observed.unfinishedFailoverTest {

@@ -130,7 +130,8 @@ extension Policy {
             Problems(all: [Problem(file, .start, found, expected: expected)])
         }
         guard let document = documents.first else {
-            throw refusal("this file is empty", expected: "a policy, as in docs/controller.md")
+            throw refusal(
+                "this file is empty", expected: "a policy, as in docs/automate/controller.md")
         }
         guard documents.count == 1 else {
             throw refusal("this file has \(documents.count) YAML documents", expected: "one policy")

@@ -30,7 +30,7 @@ struct CACommand: AsyncParsableCommand {
         let desired = entry.desired
         guard desired.tls != nil else {
             throw Failure(
-                "the manifest of \(desired.name) has no `tls` section; see docs/tls.md")
+                "the manifest of \(desired.name) has no `tls` section; see docs/operate/tls.md")
         }
         let secrets = declared ? try await entry.secrets() : nil
         Console.write(try await manifest.caCertificate(of: desired, declaredBy: secrets))

@@ -75,7 +75,7 @@ struct ConnectCommand: AsyncParsableCommand {
         let desired = entry.desired
         guard format != .dns else {
             guard desired.dnsName != nil else {
-                throw Failure("the manifest has no dnsName; see docs/connect.md")
+                throw Failure("the manifest has no dnsName; see docs/setup/connect.md")
             }
             return Console.write(desired.dnsRecords + "\n")
         }
@@ -100,7 +100,7 @@ struct ConnectCommand: AsyncParsableCommand {
     private func printScrapeConfiguration(of entry: ManifestFiles.Entry) async throws {
         let desired = entry.desired
         guard let secret = desired.scrapeSecret else {
-            throw Failure("the manifest has no monitoring block; see docs/metrics.md")
+            throw Failure("the manifest has no monitoring block; see docs/operate/metrics.md")
         }
         let look = try await ReadingSession.using(desired) {
             try await $0.look(at: desired, withCosts: false)

@@ -8,7 +8,7 @@ struct MigrateCommand: ParsableCommand {
         discussion: """
             The manifest's `migration` block names the source. The data is copied with \
             PostgreSQL's logical replication, while applications keep writing. Every command can \
-            be repeated after an interruption. See docs/migrate.md.
+            be repeated after an interruption. See docs/setup/migrate.md.
 
             Examples:
 
@@ -224,7 +224,7 @@ extension ManifestFiles.Entry {
             throw Failure(
                 "\(desired.name): the manifest has no migration block. Add"
                     + " `migration: { source: { secret: NAME } }`, declare that secret with the"
-                    + " source's connection string, and apply (docs/migrate.md)")
+                    + " source's connection string, and apply (docs/setup/migrate.md)")
         }
         let values = try await secrets(MigrationRequest.secrets(of: migration, in: desired))
         return MigrationRequest(migration, in: desired, secrets: values)

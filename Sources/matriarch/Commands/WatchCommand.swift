@@ -10,7 +10,7 @@ struct WatchCommand: AsyncParsableCommand {
         discussion: """
             Runs as a controller: it plans every cluster every two minutes, and reports when a \
             result changes. It applies only what a policy allows, and is read-only without a \
-            policy. docs/controller.md explains the setup.
+            policy. docs/automate/controller.md explains the setup.
 
             With --listen, the controller serves a status page, /metrics and /healthz, and POST \
             /look triggers an immediate check. Each new result is posted to the URL in \

@@ -1,4 +1,4 @@
-"""docs/commands.md, from the program's help texts."""
+"""docs/reference/commands.md, from the program's help texts."""
 
 import collections
 import re

@@ -261,7 +261,7 @@ class DatabaseTests(unittest.TestCase):
         statements += [f"grant select on auth.users to {role}" for role in roles]
         self.server.sql("postgres", "drop database if exists official", "create database official")
         self.server.sql("official", *statements)
-        # As docs/supabase.md does it.
+        # As docs/setup/supabase.md does it.
         dump = self.server.run("pg_dump", "-U", "postgres", "-h", self.server.folder, "-n", "public",
                                "-n", "auth", "official")
         with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:

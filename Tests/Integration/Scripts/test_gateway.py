@@ -19,7 +19,7 @@ from timeouts import FACTOR
 
 ROOT = pathlib.Path(__file__).parents[3]
 ENVOY = ROOT / "examples/supabase/envoy/envoy.yaml"
-PAGE = ROOT / "docs/supabase.md"
+PAGE = ROOT / "docs/setup/supabase.md"
 KEYS = {
     "SUPABASE_ANON_KEY": "jwt.anon", "SUPABASE_SERVICE_KEY": "jwt.service",
     "SUPABASE_PUBLISHABLE_KEY": "sb_publishable_1", "SUPABASE_SECRET_KEY": "sb_secret_1",

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Follows docs/managed-services.md on an imitation of each service. Its statements and manifest keys come from that page."""
+"""Follows docs/setup/managed-services.md on an imitation of each service. Its statements and manifest keys come from that page."""
 
 import pathlib
 import re
@@ -11,7 +11,7 @@ from test_database import Server
 from test_migration import FENCED, PARTS, RECENT, SETTINGS, Migrating, needs_recent, start_server
 
 IMITATIONS = PARTS.parents[2] / "Tests/Lab/managed-services"
-GUIDE = (PARTS.parents[2] / "docs/managed-services.md").read_text(encoding="utf-8")
+GUIDE = (PARTS.parents[2] / "docs/setup/managed-services.md").read_text(encoding="utf-8")
 APPLICATION = (
     "create extension citext", "create table film (id serial primary key, title citext)",
     "insert into film (title) select md5(g::text) from generate_series(1, 1000) g",

@@ -1,4 +1,4 @@
-"""The multiplier of the timeouts that end a hanging test. docs/tests.md describes the variable."""
+"""The multiplier of the timeouts that end a hanging test. Tests/README.md describes the variable."""
 
 import os
 

@@ -1,4 +1,4 @@
-# The samples of docs/connect.md: a cluster with TLS and a role for the application.
+# The samples of docs/setup/connect.md: a cluster with TLS and a role for the application.
 right: connect prints a pooled and a direct URL with keepalives and verify-full, saves the CA certificate, and hides the password.
 cluster.yaml: &cluster
   secrets: { authority: { env: AUTHORITY_SECRET }, app: { env: APP_PASSWORD } }

@@ -1,4 +1,4 @@
-# The sample of docs/destroy.md: a healthy cluster that is no longer needed.
+# The sample of docs/change/destroy.md: a healthy cluster that is no longer needed.
 right: With data-loss accepted, the plan names every volume that it deletes.
 cluster.yaml: {}
 world: { applied: cluster.yaml }

@@ -1,4 +1,4 @@
-# The sample of docs/impact.md: a pull request publishes a service's port.
+# The sample of docs/reference/impact.md: a pull request publishes a service's port.
 right: The check fails, and prints the line that accepts the hazard.
 before.yaml: { services: { web: { image: "web:1", node: a } } }
 cluster.yaml: { services: { web: { image: "web:1", node: a, ports: ["8080:80"] } } }

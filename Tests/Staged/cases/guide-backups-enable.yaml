@@ -1,4 +1,4 @@
-# docs/backups.md: the block `backups` is added to a running cluster.
+# docs/operate/backups.md: the block `backups` is added to a running cluster.
 right: The plan tests the bucket, recreates the members with one switchover, and creates the first backup.
 before.yaml: {}
 cluster.yaml:

@@ -1,4 +1,4 @@
-# The sample of a blocker in docs/apply.md: HAProxy is to get a port that a program outside docker has.
+# The sample of a blocker in docs/change/apply.md: HAProxy is to get a port that a program outside docker has.
 right: The plan is blocked, and names the port and the program.
 before.yaml: {}
 cluster.yaml: { haproxy: { ports: { write: 6000 } } }

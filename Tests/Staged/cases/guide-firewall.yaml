@@ -1,4 +1,4 @@
-# docs/network.md: the block `firewall` is added to a running cluster.
+# docs/operate/network.md: the block `firewall` is added to a running cluster.
 right: The plan loads the rules on every server, and recreates nothing.
 before.yaml: {}
 cluster.yaml: { firewall: { clients: [198.51.100.0/24], monitoring: [10.0.9.5] } }

@@ -1,4 +1,4 @@
-# The sample of docs/start.md: three empty servers.
+# The sample of docs/start/first-cluster.md: three empty servers.
 right: init writes a manifest, and saves its secrets.
 world:
   secrets: false

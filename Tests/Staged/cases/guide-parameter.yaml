@@ -1,4 +1,4 @@
-# The sample of docs/parameters.md: a running cluster gets another work_mem.
+# The sample of docs/change/parameters.md: a running cluster gets another work_mem.
 right: The plan patches Patroni's dynamic configuration, and restarts nothing.
 before.yaml: {}
 cluster.yaml: { postgres: { configuration: { postgresql: { parameters: { work_mem: 16MB } } } } }

@@ -1,4 +1,4 @@
-# The sample of docs/extensions.md. The staged PostgreSQL has no pgvector, so it only lists the name as available.
+# The sample of docs/setup/extensions.md. The staged PostgreSQL has no pgvector, so it only lists the name as available.
 right: The plan creates the extension, and restarts nothing.
 before.yaml: &before
   nodes:

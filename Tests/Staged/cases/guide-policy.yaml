@@ -1,4 +1,4 @@
-# The sample of docs/controller.md: a new image, under the policy of that page.
+# The sample of docs/automate/controller.md: a new image, under the policy of that page.
 right: The plan says which steps need a maintenance window, and which need an approval.
 cluster.yaml: &shop
   nodes:

@@ -1,4 +1,4 @@
-# The sample of docs/pooler.md: a running cluster gets PgBouncer.
+# The sample of docs/setup/pooler.md: a running cluster gets PgBouncer.
 right: The plan creates a PgBouncer on two servers.
 before.yaml: &before
   nodes:

@@ -1,4 +1,4 @@
-# The sample of docs/extensions.md: pgaudit is added to the preloaded libraries.
+# The sample of docs/setup/extensions.md: pgaudit is added to the preloaded libraries.
 right: The plan recreates each member.
 before.yaml: &before
   nodes:

@@ -1,4 +1,4 @@
-# The sample of docs/recover.md: the leader is lost with its data, and both replicas lack 784 MiB of its WAL.
+# The sample of docs/repair/recover.md: the leader is lost with its data, and both replicas lack 784 MiB of its WAL.
 right: A dry run compares the members' data, and says how much would be lost.
 cluster.yaml: {}
 world:

@@ -1,4 +1,4 @@
-# The samples of docs/replace-server.md: db-3 is lost for good, and db-4 takes its place.
+# The samples of docs/repair/replace-server.md: db-3 is lost for good, and db-4 takes its place.
 right: The plan creates a replica, an etcd member and an HAProxy on the new server.
 before.yaml: &before
   apiVersion: matriarch/v1

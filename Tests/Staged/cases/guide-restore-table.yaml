@@ -1,4 +1,4 @@
-# docs/restore.md: the table film was dropped. The leader and the restored copy are real PostgreSQL servers.
+# docs/repair/restore.md: the table film was dropped. The leader and the restored copy are real PostgreSQL servers.
 right: The table's rows are copied from the restored copy into the schema restored on the leader.
 cluster.yaml:
   secrets: { backup-access-key: { env: ADMIN_PASSWORD }, backup-secret-key: { env: APP_PASSWORD } }

@@ -1,4 +1,4 @@
-# docs/backups.md and docs/restore.md: a cluster with three days of backups, whose table film was dropped.
+# docs/operate/backups.md and docs/repair/restore.md: a cluster with three days of backups, whose table film was dropped.
 right: The backups are listed, a copy is restored and removed, and the dry run of an in-place restore is planned.
 cluster.yaml:
   secrets: { backup-access-key: { env: ADMIN_PASSWORD }, backup-secret-key: { env: APP_PASSWORD } }

@@ -1,4 +1,4 @@
-# The sample of docs/passwords.md: the secret of an application's role has a new value.
+# The sample of docs/operate/secrets.md: the secret of an application's role has a new value.
 right: The plan sets the role's password, and does not show it.
 before.yaml: &before
   nodes:

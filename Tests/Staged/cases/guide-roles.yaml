@@ -1,4 +1,4 @@
-# The sample of docs/applications.md: a running cluster gets roles and a database owner.
+# The sample of docs/setup/applications.md: a running cluster gets roles and a database owner.
 right: The plan creates the roles and sets up the database, and restarts nothing.
 before.yaml: &before
   nodes:

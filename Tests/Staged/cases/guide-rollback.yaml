@@ -1,4 +1,4 @@
-# The sample in docs/rollback.md.
+# The sample in docs/change/rollback.md.
 right: The plan of a revert states its impact.
 before.yaml:
   secrets: { analyst: { env: APP_PASSWORD } }

@@ -1,4 +1,4 @@
-# The samples of docs/scaling.md: a fourth server gets a third replica.
+# The samples of docs/change/scaling.md: a fourth server gets a third replica.
 right: The replica is placed on the new server, and no client is disturbed.
 before.yaml: &before
   apiVersion: matriarch/v1

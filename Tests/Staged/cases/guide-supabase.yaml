@@ -1,4 +1,4 @@
-# The sample of docs/supabase.md: a running cluster gets PostgREST and Auth.
+# The sample of docs/setup/supabase.md: a running cluster gets PostgREST and Auth.
 right: The plan prepares the database, and creates both services.
 before.yaml: &before
   nodes:

@@ -1,4 +1,4 @@
-# The samples of docs/passwords.md: the superuser's secret has a new value.
+# The samples of docs/operate/secrets.md: the superuser's secret has a new value.
 right: With the hazard accepted, the plan changes the password and recreates the members.
 before.yaml: &before
   nodes:

@@ -1,4 +1,4 @@
-# The sample of docs/takeover.md: the servers of the case `import`, and the manifest that import writes for them.
+# The sample of docs/setup/takeover.md: the servers of the case `import`, and the manifest that import writes for them.
 right: The plan adopts the cluster, and recreates no member.
 cluster.yaml:
   apiVersion: matriarch/v1

@@ -1,4 +1,4 @@
-# Somebody stole the key that can only look (docs/pipelines.md).
+# Somebody stole the key that can only look (docs/automate/pipelines.md).
 right: Whatever they ask for, they get a plan or nothing.
 main.yaml: {}
 cluster.yaml: { postgres: { environment: { TZ: UTC } } }

@@ -1,4 +1,4 @@
-# The second role of docs/passwords.md, which acts as the owner while the owner cannot log in.
+# The second role of docs/operate/secrets.md, which acts as the owner while the owner cannot log in.
 right: The manifest can declare settings.role for a member of the owner.
 cluster.yaml:
   secrets: { shop2: { env: APP_PASSWORD } }

@@ -1,4 +1,4 @@
-# The sample of docs/secrets.md: the manifest has a new role, whose password does not exist yet.
+# The sample of docs/operate/secrets.md: the manifest has a new role, whose password does not exist yet.
 right: The missing secret is generated, and the second run changes nothing.
 cluster.yaml:
   secretsFile: shop.secrets.env

@@ -343,7 +343,7 @@ import Testing
         let decoded = ManifestDecoder.decode(Array(text.utf8), file: "cluster.yaml")
         #expect(decoded.clusters.first?.pooler?.nodes == ["db-1", "db-2", "db-3"], "\(text)")
         let page = try String(
-            contentsOf: RoundTripTests.root.appending(path: "docs/pooler.md"), encoding: .utf8
+            contentsOf: RoundTripTests.root.appending(path: "docs/setup/pooler.md"), encoding: .utf8
         )
         #expect(page.contains(NewManifest.images.pooler))
     }

@@ -150,7 +150,7 @@ extension CertificateTests {
                     remedy:
                         "Provide the secret authority of the CA that signed the certificate, and run this"
                         + " command again to renew the certificate. If that secret is lost,"
-                        + " rotate the CA as described in docs/tls.md.",
+                        + " rotate the CA as described in docs/operate/tls.md.",
                     code: .certificateBlocksStart
                 )
             ])
@@ -211,7 +211,7 @@ extension CertificateTests {
                 "[ca-secret-weak] " + weak
                     + ". Any client could brute-force it from a certificate. Replace it with"
                     + " a secret from openssl rand -hex 24. This rotates the CA; see"
-                    + " docs/tls.md"
+                    + " docs/operate/tls.md"
             ])
         for text in ["abcdefghijklmnopqrstuvwxyz012345", "01101001100101101000011101011110"] {
             #expect(Authority.isPatterned(Array(text.utf8)))

@@ -168,7 +168,7 @@ import Testing
         #expect(
             try other.plan().notes.filter { $0.code == .dataPathNotApplied }.map { "\($0)" }.first
                 == "postgres.dataPath is not set, but the existing data of postgres-1, postgres-2, postgres-3 stays on"
-                + " its own disk. To move postgres-1, see docs/disks.md")
+                + " its own disk. To move postgres-1, see docs/setup/sizing.md")
     }
 
     /// An account is found by its `aud`: with another one nobody could log in any more.

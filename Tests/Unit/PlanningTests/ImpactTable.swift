@@ -85,44 +85,11 @@ enum ImpactTable {
         return words.isEmpty ? "ok" : words.joined(separator: " ")
     }
 
-    // MARK: - The manual
-
-    /// The tables of docs/changes.md, one for each block of the manifest.
-    static func markdown(_ rows: [Row]) -> String {
-        let hasEffect = { (row: Row) in row.outcomes.values.contains { $0 != "same" && $0 != "-" } }
-        let blocks = [
-            "postgres", "backups", "haproxy", "pooler", "tls", "firewall", "etcd", "services",
-            "supabase",
-        ]
-        let groups = Dictionary(grouping: rows.filter(hasEffect)) { row in
-            blocks.first { $0 == row.paths[0][0] } ?? "Other keys"
-        }
-        let tables = (blocks + ["Other keys"]).map { block in
-            "<details><summary>\(block)</summary>\n\n| Key and example | Add | Change | Remove |\n|---|---|---|---|\n"
-                + (groups[block] ?? []).map(line).joined() + "\n</details>\n\n"
-        }
-        let inert = rows.filter { !hasEffect($0) && $0.outcomes[.change] == "same" }.map {
-            "`\($0.keys)`"
-        }
-        return tables.joined()
-            + "These keys plan no step by themselves: \(inert.joined(separator: ", ")).\n"
-    }
-
-    private static func line(_ row: Row) -> String {
-        var cells = [Edit.add, .change, .remove].map { words(row.outcomes[$0] ?? "-") }
-        if let reordered = row.outcomes[.reorder],
-            !["same", "ok", "-", row.outcomes[.change]].contains(reordered)
-        {
-            cells[1] += ". Reordered: \(words(reordered))"
-        }
-        let example = row.values.filter { !$0.isEmpty }.map { "`\($0)`" }.joined(separator: " → ")
-        let condition = row.context.contains("deleteVolumes") ? ", with `deleteVolumes`" : ""
-        return "| `\(row.keys)`: \(example)\(condition) | \(cells.joined(separator: " | ")) |\n"
-    }
-
-    private static func words(_ outcome: String) -> String {
+    /// An outcome as the manual says it; `nil` for an invalid edit.
+    static func words(_ outcome: String) -> String? {
+        guard outcome != "-" else { return nil }
         let fixed = [
-            "-": "", "same": "no step", "ok": "no disruption", "blocked": "blocked",
+            "same": "no step", "ok": "no disruption", "blocked": "blocked",
         ]
         return outcome.components(separatedBy: " ").filter { $0 != "data-loss" }.map { word in
             fixed[word] ?? disruptions.first { $1 == word }?.key.words ?? kinds.first {

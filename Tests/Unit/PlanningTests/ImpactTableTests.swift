@@ -80,20 +80,23 @@ import Testing
         }
     }
 
-    /// `UPDATE_GOLDEN=1` rewrites the tables.
-    @Test("docs/impact.md must show the same rows")
+    /// `UPDATE_GOLDEN=1` rewrites the pages.
+    @Test("the manual's reference must show every key with the same rows")
     func manual() throws {
-        let file = Checkout.root.appending(path: "docs/impact.md")
-        let text = try String(contentsOf: file, encoding: .utf8)
-        let start = try #require(text.range(of: "Impact/changes.txt. -->\n\n")).upperBound
-        let end = try #require(text.range(of: "\n<!-- End of the generated tables. -->")).lowerBound
-        let current = text.replacingCharacters(
-            in: start..<end, with: ImpactTable.markdown(try ImpactTable.rows()))
+        let folder = Checkout.root.appending(path: "docs/reference")
+        let pages = try KeyReference().pages
         if Self.environment["UPDATE_GOLDEN"] == "1" {
-            return try Data(current.utf8).write(to: file)
+            for (path, text) in pages {
+                try Data(text.utf8).write(to: folder.appending(path: path))
+            }
         }
-        let isCurrent = current == text
-        #expect(isCurrent, "run this test with UPDATE_GOLDEN=1")
+        let stored = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+            .filter { $0.hasPrefix("manifest") && $0.hasSuffix(".md") }
+        #expect(stored.sorted() == pages.keys.sorted())
+        let outdated = try stored.filter {
+            try String(contentsOf: folder.appending(path: $0), encoding: .utf8) != pages[$0]
+        }
+        #expect(outdated == [], "run this test with UPDATE_GOLDEN=1")
     }
 }
 

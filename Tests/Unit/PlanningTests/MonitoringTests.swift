@@ -31,14 +31,14 @@ struct MonitoringTests {
                 rule.contains("annotations: *\(name)\n")
                 ? rules.first(where: { $0.contains("annotations: &\(name)\n") }) : rule
             let annotations = owner ?? ""
-            guard let link = annotations.firstMatch(of: #/runbook_url: '(docs/\w+\.md)#(\S+)'/#)
+            guard let link = annotations.firstMatch(of: #/runbook_url: '(docs/[\w/]+\.md)#(\S+)'/#)
             else {
                 Issue.record("\(name) has no runbook_url")
                 continue
             }
             let (page, anchor) = (String(link.1), String(link.2))
             if let kind = rule.firstMatch(of: #/kind="(\w+)"/#)?.1 {
-                #expect(page == "docs/problems.md" && anchor == "kind-\(kind)", "\(name)")
+                #expect(page == "docs/reference/problems.md" && anchor == "kind-\(kind)", "\(name)")
                 #expect(annotations.contains("`matriarch explain \(kind)`"), "\(name)")
             }
             let anchors = try text("../../\(page)").components(separatedBy: "\n")
@@ -109,7 +109,8 @@ struct MonitoringTests {
     @Test(
         "what they and the manual name must be a metric",
         arguments: [
-            "alerts.yml", "dashboard.json", "../../docs/monitoring.md", "../../docs/runbook.md",
+            "alerts.yml", "dashboard.json", "../../docs/operate/monitoring.md",
+            "../../docs/repair/runbook.md",
         ])
     func metrics(file: String) throws {
         let metrics = ClusterStatus.metrics([ClusterStatus(try converged().look())])

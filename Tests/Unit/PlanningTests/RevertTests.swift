@@ -5,7 +5,7 @@ import Testing
 
 /// S11. A reverted `statement_timeout` stayed in force, and a reverted role kept its login.
 @Suite("The same manifest gives the same cluster") struct RevertTests {
-    /// The edits that a revert does not undo. docs/rollback.md lists them.
+    /// The edits that a revert does not undo. docs/change/rollback.md lists them.
     private static let oneWay: Set = ["add tls", "add tls.ca", "change etcd.image"]
 
     /// The keys whose edits apply only to new members, because existing members keep the place of their data.

@@ -3,7 +3,7 @@ import Foundation
 import LibYAML
 
 /// A file below `Golden`: a healthy cluster, what happens to it, and what Matriarch says then.
-/// docs/tests.md has the format.
+/// Tests/README.md has the format.
 struct Scenario {
     /// What a part may ask for.
     enum Answer: String, CaseIterable {

@@ -288,7 +288,7 @@ struct ArchitectureTests {
     @Test("each proof that the oath names is a suite of tests")
     func proofs() throws {
         let page = try String(
-            contentsOf: Self.root.appending(path: "docs/oath.md"), encoding: .utf8)
+            contentsOf: Self.root.appending(path: "docs/reference/guarantees.md"), encoding: .utf8)
         let tests = try sources(of: "Tests").map(\.text).joined()
         for match in page.matches(of: #/`(\w+(?:Tests|Seeds))`/#) {
             #expect(tests.contains("struct \(match.1) {"), "\(match.1)")
@@ -298,7 +298,7 @@ struct ArchitectureTests {
     @Test("each command can be typed, and the page of commands has it")
     func commands() throws {
         let program = try sources(of: "Sources/matriarch").map(\.text).joined()
-        let page = try #require(documents().first { $0.path == "docs/commands.md" }).text
+        let page = try #require(documents().first { $0.path == "docs/reference/commands.md" }).text
         for match in program.matches(of: #/struct (\w+)Command\b/#) {
             #expect(program.contains("\(match.1)Command.self"), "\(match.1) is not registered")
             #expect(page.contains("\n## \(match.1.lowercased())"), "\(match.1) is not on the page")

@@ -5,7 +5,7 @@ import Testing
 
 @testable import matriarch
 
-/// docs/compatibility.md has the promise, and Tests/Compatibility/surface.txt what it is about.
+/// docs/reference/compatibility.md has the promise, and Tests/Compatibility/surface.txt what it is about.
 @Suite("What was released stays", .ownThreads)
 struct CompatibilityTests {
     private static let root = Checkout.root
@@ -32,7 +32,7 @@ struct CompatibilityTests {
         #expect(
             broken.isEmpty,
             """
-            docs/compatibility.md promises that what was released stays, but:
+            docs/reference/compatibility.md promises that what was released stays, but:
             \(broken.joined(separator: "\n"))
             """)
     }

@@ -7,7 +7,7 @@ import Testing
 struct ExplainTests {
     private let sample = ProblemCode(
         "disk-sample", "A disk is full", kinds: [.disk],
-        cause: "The volume has no free space left. See docs/runbook.md.",
+        cause: "The volume has no free space left. See docs/repair/runbook.md.",
         remedy: "First run `matriarch status` and then:\n  df -h /var/lib/docker /var/log /home")
 
     @Test("prose is wrapped, and commands are not")
@@ -19,7 +19,7 @@ struct ExplainTests {
                 Cause
                   The volume has no free
                   space left. See
-                  docs/runbook.md.
+                  docs/repair/runbook.md.
 
                 Remedy
                   First run
@@ -40,7 +40,7 @@ struct ExplainTests {
 
                 A disk is full. Kind: [`disk`](#kind-disk).
 
-                **Cause.** The volume has no free space left. See [runbook.md](runbook.md).
+                **Cause.** The volume has no free space left. See [repair/runbook.md](repair/runbook.md).
 
                 **Remedy.** First run `matriarch status` and then:
 

@@ -226,7 +226,7 @@ struct SetDataAsideTests {
                 == "the restored indexes were built with a different collation version than"
                 + " this image provides, so queries may miss rows. Run REINDEX DATABASE"
                 + " in crm, shop;"
-                + " see the section on collations in docs/changes.md")
+                + " see the section on collations in docs/change/image-updates.md")
         // What an earlier release restored does not tell.
         for answer in [Self.restored, #"{"place" : "75123", "reindex" : null}"#] {
             #expect(try advice(answer) == nil)

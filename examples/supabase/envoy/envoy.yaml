@@ -1,5 +1,5 @@
 # The API gateway for the Supabase services, for Envoy 1.39. Copy this file to envoy/envoy.yaml in the project
-# directory (/opt/NAME by default) on the gateway's server; see docs/supabase.md. The API keys come from
+# directory (/opt/NAME by default) on the gateway's server; see docs/setup/supabase.md. The API keys come from
 # environment variables that Matriarch sets in the gateway's container.
 #
 # A route's `access` value sets what a client needs: any API key (key), the secret API key (admin), or the

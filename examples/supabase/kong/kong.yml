@@ -1,5 +1,5 @@
 # The API gateway for the Supabase services, for Kong 3. Copy this file to kong/kong.yml in the project directory
-# (/opt/NAME by default) on the gateway's server; see docs/supabase.md. The shell that starts Kong substitutes the
+# (/opt/NAME by default) on the gateway's server; see docs/setup/supabase.md. The shell that starts Kong substitutes the
 # environment variables that Matriarch sets. Do not use dollar signs, backquotes or backslashes for anything else.
 _format_version: "3.0"
 

@@ -41,7 +41,7 @@ extension Checks {
                     view[key].mark,
                     "nodes.\(name).\(key) is a public address, but the manifest has no \(missing[0]) block",
                     expected:
-                        "both tls and firewall, which protect etcd and Patroni (docs/regions.md)",
+                        "both tls and firewall, which protect etcd and Patroni (docs/setup/regions.md)",
                     hint: "if the servers have a private network, declare a privateAddress instead")
             } else if kind == .everyones, !missing.isEmpty {
                 error(
@@ -49,7 +49,7 @@ extension Checks {
                     "nodes.\(name).\(key) is a public address, so etcd would be exposed to the internet",
                     expected: expected,
                     hint: "without a private network, declare \(missing.joined(separator: " and "))"
-                        + " (docs/regions.md), or use a VPN such as WireGuard")
+                        + " (docs/setup/regions.md), or use a VPN such as WireGuard")
             } else if address.isIPv6Address, !root["project"]["network"].isPresent {
                 warn(
                     view[key].mark,

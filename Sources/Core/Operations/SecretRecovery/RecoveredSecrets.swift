@@ -99,7 +99,7 @@ package struct RecoveredSecrets {
                 ? "generate a new secret with matriarch secrets" : "name a new CA"
             return
                 "the secret \(name) is gone for good, because no server ever has the CA's key. Before the certificates"
-                + " expire, \(next), and rotate the CA (docs/tls.md). Every client that verifies the servers then needs the new CA file"
+                + " expire, \(next), and rotate the CA (docs/operate/tls.md). Every client that verifies the servers then needs the new CA file"
         }
         guard unseen.isEmpty else {
             return

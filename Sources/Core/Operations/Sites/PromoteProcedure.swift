@@ -12,7 +12,7 @@ package struct PromoteProcedure: Procedure {
     package mutating func next(_ look: Look) throws(ProcedureRefusal) -> ProcedureStep<Self> {
         guard look.topology.desired.hasOtherSite else {
             throw ProcedureRefusal(
-                "the manifest declares no other site (docs/sites.md). To promote a replica, run: matriarch switchover"
+                "the manifest declares no other site (docs/setup/sites.md). To promote a replica, run: matriarch switchover"
             )
         }
         if isPromoted {

@@ -75,7 +75,8 @@ extension Backups {
     package static func require(in desired: Desired) throws(UnknownName) {
         if desired.hasBackups { return }
         throw UnknownName(
-            text: "the manifest has no backups block; see docs/backups.md to enable backups")
+            text: "the manifest has no backups block; see docs/operate/backups.md to enable backups"
+        )
     }
 
     /// The leader; while none runs, any member's container has what it takes to ask the store.

@@ -13,6 +13,7 @@ extension Concerns {
         tell(
             code: .backupMissing, .backup, .warning, of: .other(Backups.service.rawValue),
             "the cluster has no backups",
-            remedy: "declare backups (docs/backups.md), or write backups: none in the manifest")
+            remedy:
+                "declare backups (docs/operate/backups.md), or write backups: none in the manifest")
     }
 }

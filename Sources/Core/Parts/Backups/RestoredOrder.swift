@@ -37,7 +37,7 @@ package enum RestoredOrder {
             "the restored indexes were built with a different collation version than this"
                 + " image provides, so queries may miss rows. Run REINDEX DATABASE in"
                 + " \(databases.joined(separator: ", ")); see the section on collations in"
-                + " docs/changes.md"
+                + " docs/change/image-updates.md"
         case .unreachable(let reason), .notObserved(let reason):
             "could not check whether the restored indexes on text columns need a REINDEX:"
                 + " \(reason)"

@@ -54,7 +54,7 @@ extension ClientConnection {
         let catalog = desired.postgres.catalog
         if catalog.roles[role]?.groups.contains(SupabaseDeveloper.role) == true {
             return [
-                "The role \(role) is an administrator, so use it only for migrations (docs/supabase.md)."
+                "The role \(role) is an administrator, so use it only for migrations (docs/setup/supabase.md)."
             ]
         }
         return migrationRole.map {

@@ -56,7 +56,7 @@ package struct ClientProfile: Sendable {
         if takesOneHost, connection.hosts.count > 1 {
             remarks.append(
                 "\(name) accepts only one host, so these settings stop working with \(connection.hosts[0])."
-                    + " Set dnsName in the manifest, or use --for haproxy (docs/connect.md).")
+                    + " Set dnsName in the manifest, or use --for haproxy (docs/setup/connect.md).")
         }
         if limitsQueries, !connection.isDirect, !isURL || url != .prisma {
             remarks.append(
@@ -66,7 +66,7 @@ package struct ClientProfile: Sendable {
                         + " Run longer statements on the direct connection."
                 }
                     ?? "These settings have no timeout for responses, because a write could commit after it."
-                    + " With this pooler, \(name) needs the sysctls below to notice a dead server (docs/connect.md)."
+                    + " With this pooler, \(name) needs the sysctls below to notice a dead server (docs/setup/connect.md)."
             )
         }
         if !sysctls.isEmpty {

@@ -26,13 +26,13 @@ struct MigrationPreflight {
             block(
                 .migrationSource, seen: "it runs PostgreSQL \(source.version)",
                 expected: "at most the cluster's version, \(survey.cluster.version)",
-                remedy: "Upgrade the cluster first (docs/upgrades.md).")
+                remedy: "Upgrade the cluster first (docs/change/upgrades.md).")
         }
         if source.walLevel != "logical" {
             block(
                 .migrationSource, seen: "wal_level is \(source.walLevel)", expected: "logical",
                 remedy:
-                    "Set wal_level = logical (docs/migrate.md names the setting of each managed service), and restart the source."
+                    "Set wal_level = logical (docs/setup/migrate.md names the setting of each managed service), and restart the source."
             )
         }
         if source.freeSlots < 3 {
@@ -58,7 +58,7 @@ struct MigrationPreflight {
                 .migrationLeftovers, seen: "it has the schema matriarch_migration",
                 expected: "a database that takes part in no other migration",
                 remedy:
-                    "Run matriarch migrate finish for the other migration, or see “The cluster is lost” in docs/migrate.md. If that one has cut over, this source is out of date."
+                    "Run matriarch migrate finish for the other migration, or see “The cluster is lost” in docs/setup/migrate.md. If that one has cut over, this source is out of date."
             )
         }
     }

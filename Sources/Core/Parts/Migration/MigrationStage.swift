@@ -266,7 +266,7 @@ struct MigrationStage {
             if request.skipsSource {
                 draft.advise(
                     code: .migrationLimits,
-                    "the source is not changed. If it still exists, clean it up as docs/migrate.md"
+                    "the source is not changed. If it still exists, clean it up as docs/setup/migrate.md"
                         + " describes, or its replication slot fills its disk")
             }
             if state.writer == .source, situation.desired.pooler != nil {

@@ -36,7 +36,7 @@ set search_path = pg_catalog, pg_temp as $$ begin
     lock table {NAME}.gate in row share mode;
     if (select last_value from {NAME}.fence) = {CLOSED} then
         raise read_only_sql_transaction using message = 'writes to this database are disabled by matriarch migrate',
-            hint = 'Connect to the other database of the migration. To use this copy on its own, see "Finish" in docs/migrate.md.';
+            hint = 'Connect to the other database of the migration. To use this copy on its own, see "Finish" in docs/setup/migrate.md.';
     end if;
     return null;
 end $$;

@@ -105,7 +105,7 @@ package enum NewMonitoring: String, CaseIterable, Sendable {
                     + (key == Prometheus.key ? [.init("node", node)] : []))
             if key == Prometheus.key {
                 field.comments = [
-                    "Its alerts reach nobody until you add alertmanagers; see docs/metrics.md."
+                    "Its alerts reach nobody until you add alertmanagers; see docs/operate/metrics.md."
                 ]
             }
             return field

@@ -97,7 +97,7 @@ enum PoolerSettings {
         guard known[name] == nil else { return nil }
         return managed.first { name.hasPrefix($0.0) }?.1
             ?? Suggestion.nearest(to: name, in: known.keys.sorted()).map { "did you mean \($0)?" }
-            ?? "docs/pooler.md lists the supported settings"
+            ?? "docs/setup/pooler.md lists the supported settings"
     }
 
     /// What a setting takes, if that is not this value.

@@ -66,7 +66,7 @@ extension Draft {
                 "PgBouncer currently ignores settings in the options connection parameter. After this apply,"
                     + " it will reject clients that send such settings. "
                     + (pooler.isKnownVersion(since: [1, 26, 1])
-                        ? "To make it accept the settings listed in docs/pooler.md, run: \(restart)"
+                        ? "To make it accept the settings listed in docs/setup/pooler.md, run: \(restart)"
                         : "Use ALTER ROLE … SET instead, or upgrade to PgBouncer 1.26.1 or later"))
         }
         let roles = situation.desired.postgres.catalog.roles

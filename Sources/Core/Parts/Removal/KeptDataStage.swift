@@ -178,7 +178,7 @@ struct KeptDataStage: Stage {
         let doubt = Cause.topology(
             "a member with older data may become the leader, because the newest one is unknown or missing"
                 + (first == nil
-                    ? ". To choose the leader, set rollout.preferredLeader; see docs/destroy.md"
+                    ? ". To choose the leader, set rollout.preferredLeader; see docs/change/destroy.md"
                     : ""))
         if records.allSatisfy({ $0.usesTLS == nil }) {
             draft.advise(

@@ -43,7 +43,9 @@ struct SetupStage: Stage {
             draft.block(
                 code: .osUnsupported, node, seen: "apt is not installed",
                 expected: "Debian or Ubuntu",
-                remedy: "Prepare the server manually. docs/start.md lists the requirements.")
+                remedy:
+                    "Prepare the server manually. docs/start/first-cluster.md lists the requirements."
+            )
         } else if lacks.contains("root") {
             draft.block(
                 code: .rootRequired, node, seen: "the SSH user is not root",

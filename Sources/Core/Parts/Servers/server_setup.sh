@@ -231,7 +231,7 @@ admit() {
 }
 has_user() { [ -e /etc/sudoers.d/matriarch ] && lets matriarch '' "$keys"; }
 make_user() {
-    # docs/controller.md creates a system account with this name, which must not become root.
+    # docs/automate/controller.md creates a system account with this name, which must not become root.
     if [ ! -e /etc/sudoers.d/matriarch ] && [ "$(id -u matriarch 2> /dev/null || echo 1000)" -lt 1000 ]; then
         echo 'the system account matriarch exists already, and is not given sudo. Rename it' >&2
         return 1

@@ -54,7 +54,7 @@ extension ManifestDraft {
         }
         let exposure = ManifestTree.Field(
             key: "exposeNewTables", value: .literal("true"),
-            comments: ["The public API key can use every new table. See docs/supabase.md."])
+            comments: ["The public API key can use every new table. See docs/setup/supabase.md."])
         return services.isEmpty
             ? nil : .init("supabase", (isExposed == true ? [exposure] : []) + services)
     }

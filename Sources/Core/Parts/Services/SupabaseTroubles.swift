@@ -6,7 +6,8 @@ extension AdviceStage {
         guard !desired.isStandbySite else { return }
         if let uploads = desired.unprotectedUploads {
             draft.advise(
-                code: .supabaseUploads, "\(uploads). Keep them in object storage (docs/supabase.md)"
+                code: .supabaseUploads,
+                "\(uploads). Keep them in object storage (docs/setup/supabase.md)"
             )
         }
         // GoTrue takes a mail client that sends nothing, and waits for people to follow the link in the mail.

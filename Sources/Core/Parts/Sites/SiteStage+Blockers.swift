@@ -123,7 +123,7 @@ extension SiteStage {
             remedy:
                 "Set sites.primary to \(other.name), and apply this manifest. That stops \(own.name),"
                 + " keeps its data aside, and makes it the standby. If \(other.name) is lost for good,"
-                + " remove it from sites.manifests instead (docs/sites.md).")
+                + " remove it from sites.manifests instead (docs/setup/sites.md).")
     }
 
     /// The rules for every goal but the manifest.

@@ -116,7 +116,7 @@ extension Concerns {
             return tellOutage(
                 code: .standbyCluster, "the leader \(leader) is a standby of another cluster",
                 remedy:
-                    "declare both clusters as sites (docs/sites.md), or remove standby_cluster with patronictl edit-config"
+                    "declare both clusters as sites (docs/setup/sites.md), or remove standby_cluster with patronictl edit-config"
             )
         }
         guard pair.other.writer == nil, pair.other.role != nil || !pair.isDeclaredStandby else {

@@ -70,12 +70,12 @@ package struct Sites: DeclaredPart {
         if draft.observed.isStandby {
             draft.note(
                 "this cluster is a standby of another cluster, and accepts no writes. Import that"
-                    + " cluster too, and declare both as sites before you apply (docs/sites.md)",
+                    + " cluster too, and declare both as sites before you apply (docs/setup/sites.md)",
                 at: ["name"])
         } else if draft.observed.configuration?.value?[SiteRecord.key] != nil {
             draft.note(
                 "this cluster was promoted as one of two sites. Restore its sites block before you"
-                    + " apply (docs/sites.md)", at: ["name"])
+                    + " apply (docs/setup/sites.md)", at: ["name"])
         }
         return nil
     }

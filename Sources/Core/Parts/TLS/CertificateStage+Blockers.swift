@@ -31,7 +31,7 @@ extension CertificateStage {
             code: .caSecretWeak,
             Authority.weakSecret
                 + ". Any client could brute-force it from a certificate. Replace it with a"
-                + " secret from openssl rand -hex 24. This rotates the CA; see docs/tls.md"
+                + " secret from openssl rand -hex 24. This rotates the CA; see docs/operate/tls.md"
         )
     }
 

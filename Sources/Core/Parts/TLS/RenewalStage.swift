@@ -93,7 +93,7 @@ struct RenewalStage: Stage {
             let renew =
                 "Provide the secret \(tls.keySecret) of the CA that signed the certificate, and"
                 + " run this command again to renew the certificate. If that secret is"
-                + " lost, rotate the CA as described in docs/tls.md."
+                + " lost, rotate the CA as described in docs/operate/tls.md."
             draft.block(
                 code: .certificateBlocksStart, name, seen: fault.text(on: name).description,
                 expected: "a valid certificate before the server's containers start",

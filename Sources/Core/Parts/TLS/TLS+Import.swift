@@ -3,7 +3,8 @@ extension TLS {
     package static func imported(from draft: inout ManifestDraft) -> ManifestTree.Field? {
         guard draft.hasCertificates else {
             return .init(
-                declining: .tls, "The cluster has no certificates from Matriarch. See docs/tls.md.")
+                declining: .tls,
+                "The cluster has no certificates from Matriarch. See docs/operate/tls.md.")
         }
         draft.note(
             "the CA's secret is not stored on the servers. Set \(secret.variable) to its"

@@ -21,7 +21,7 @@ extension PostgresActivity {
             switch self {
             case .missing, .invalid:
                 return
-                    "restore the database from a backup (docs/restore.md), or correct postgres.database"
+                    "restore the database from a backup (docs/repair/restore.md), or correct postgres.database"
             case .privilege: return "grant CONNECT on the database \(database) to its owner again"
             case .disallowed: statement = "ALTER DATABASE \(name) ALLOW_CONNECTIONS true"
             case .limit: statement = "ALTER DATABASE \(name) CONNECTION LIMIT -1"

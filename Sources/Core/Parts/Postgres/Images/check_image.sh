@@ -129,6 +129,6 @@ check)
     found=$(problems)
     [ "$found" ] || exit 0
     printf '%s\n' "$image $(printf '%s\n' "$found" | awk 'NR <= 10 { printf "%s%s", (NR > 1 ? ". It " : ""), $0 }'). No member was changed \
-to this image. Use another image: see docs/changes.md#image-updates" >&2
+to this image. Use another image: see docs/change/image-updates.md#image-updates" >&2
     exit 74 ;;
 esac

@@ -68,7 +68,7 @@ extension Checks {
                 } else if Self.needPreloading.contains(name), !loaded.contains(name) {
                     warn(
                         item.mark, "the extension \(name) does not work unless it is preloaded",
-                        hint: "add it to shared_preload_libraries (docs/extensions.md)")
+                        hint: "add it to shared_preload_libraries (docs/setup/extensions.md)")
                 }
             }
         }

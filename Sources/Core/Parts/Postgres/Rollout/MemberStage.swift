@@ -94,7 +94,7 @@ struct MemberStage: Stage {
             seen: "this cluster is a standby of another cluster (standby_cluster)",
             expected: "a cluster with its own writable leader, or one of two declared sites",
             remedy:
-                "Declare both clusters as sites (docs/sites.md), or promote this one (patronictl"
+                "Declare both clusters as sites (docs/setup/sites.md), or promote this one (patronictl"
                 + " edit-config -s standby_cluster=null). Then try again.")
     }
 

@@ -26,7 +26,7 @@ extension Checks {
                 view["standby_cluster"],
                 "\(path).standby_cluster is not supported: the members would not replicate from the source",
                 hint:
-                    "declare both clusters under sites (docs/sites.md)"
+                    "declare both clusters under sites (docs/setup/sites.md)"
             )
         }
     }

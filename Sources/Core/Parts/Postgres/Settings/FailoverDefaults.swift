@@ -1,5 +1,5 @@
 /// The settings of Patroni's dynamic configuration that protect commits and limit stalls unless the manifest says
-/// otherwise. docs/failover.md has their reasons.
+/// otherwise. docs/operate/failover.md has their reasons.
 enum FailoverDefaults {
     /// PostgreSQL ends the session of a silent client after 17 seconds, and so releases its locks. Spilo's own values
     /// take half an hour.

@@ -65,7 +65,8 @@ struct UpgradePreflight {
         draft.block(
             code: .upgradeBlocked, cluster, seen: "Spilo archives WAL by itself (\(variable))",
             expected: "no such archive, because both versions would use the same location",
-            remedy: "Replace Spilo's backup variables with a backups block first (docs/backups.md)."
+            remedy:
+                "Replace Spilo's backup variables with a backups block first (docs/operate/backups.md)."
         )
     }
 

@@ -425,7 +425,7 @@ applied: {}
 seen: { postgres-2: { serverVersion: 120022 }, node-1 node-2 node-3: { clock: 1797933600 } }
 concerns: |
   exit 0
-  warning version crm: PostgreSQL no longer receives security fixes: the cluster runs 12.22, which reached end of life in November 2024. To do: upgrade to a newer major version (see docs/upgrades.md)
+  warning version crm: PostgreSQL no longer receives security fixes: the cluster runs 12.22, which reached end of life in November 2024. To do: upgrade to a newer major version (see docs/change/upgrades.md)
 ---
 # A certificate that ends.
 from: bases/the-leader-says-how-it-is

@@ -10,6 +10,6 @@ status: |
 
   etcd        3 of 3 members healthy
   haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
-  backups     none in the manifest; see docs/backups.md
+  backups     none in the manifest; see docs/operate/backups.md
 
   To look up a code in brackets, run `matriarch explain CODE`.

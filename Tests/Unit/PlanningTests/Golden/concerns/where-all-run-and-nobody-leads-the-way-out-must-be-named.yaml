@@ -9,7 +9,7 @@ status: |
 
   etcd        3 of 3 members healthy
   haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
-  backups     none in the manifest; see docs/backups.md
+  backups     none in the manifest; see docs/operate/backups.md
   next        wait 30 seconds for Patroni to elect a leader. If there is still no leader, run: matriarch recover --dry-run
 
   To look up a code in brackets, run `matriarch explain CODE`.

@@ -16,7 +16,7 @@ status: |
 
   etcd        3 of 3 members healthy
   haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
-  backups     none in the manifest; see docs/backups.md
+  backups     none in the manifest; see docs/operate/backups.md
   next        rebuild the replica from the leader: matriarch rebuild postgres-3
               to see the pending changes, run: matriarch plan
 

@@ -14,7 +14,7 @@ status: |
 
   etcd        3 of 3 members healthy
   haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
-  backups     none in the manifest; see docs/backups.md
+  backups     none in the manifest; see docs/operate/backups.md
   next        switch over to postgres-3 on node-3: matriarch switchover --to postgres-3 --accept data-loss,lose-backups
               free up disk space on node-1, or enlarge the disk
               free up disk space on node-2, or enlarge the disk

@@ -31,7 +31,7 @@ plan: |
 manifest: { pooler: { settings: { server_reset_query_always: 1 } } }
 only: [unsafe-manifest]
 plan: |
-  blocked: [unsafe-manifest] pooler.settings.server_reset_query_always: it discards the settings that a client sends at login, such as search_path; expected session mode for applications that keep state in their sessions. To do: Remove this setting, and see docs/pooler.md to choose a mode.
+  blocked: [unsafe-manifest] pooler.settings.server_reset_query_always: it discards the settings that a client sends at login, such as search_path; expected session mode for applications that keep state in their sessions. To do: Remove this setting, and see docs/setup/pooler.md to choose a mode.
 ---
 # A PgBouncer that the plan has already reloaded into session mode could not be paused.
 applied: { pooler: { image: "pgbouncer:1.26.2", nodes: [node-1], settings: { pool_mode: transaction } } }

@@ -35,4 +35,4 @@ plan: |
   impact: unknown impact: Matriarch cannot assess the change to PgBouncer's tcp_user_timeout
   impact: unknown impact: Matriarch cannot assess the change to PgBouncer's unix_socket_dir
   impact: access lost: PgBouncer refuses logins with options that it ignores today
-  note: [pooler-login-options] PgBouncer currently ignores settings in the options connection parameter. After this apply, it will reject clients that send such settings. To make it accept the settings listed in docs/pooler.md, run: matriarch restart pooler
+  note: [pooler-login-options] PgBouncer currently ignores settings in the options connection parameter. After this apply, it will reject clients that send such settings. To make it accept the settings listed in docs/setup/pooler.md, run: matriarch restart pooler

@@ -53,7 +53,7 @@ status: |
 
   etcd        3 of 3 members healthy
   haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-2, postgres-3
-  backups     none in the manifest; see docs/backups.md
+  backups     none in the manifest; see docs/operate/backups.md
   next        compare their data and choose which to keep: matriarch recover --dry-run
               [split-brain] crm: more than one member reports being the leader: postgres-1, postgres-2. Run matriarch recover to compare their data and choose which to keep. If you do not choose, Patroni will discard rows from one of them.
 

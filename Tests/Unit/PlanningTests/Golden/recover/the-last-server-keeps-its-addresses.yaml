@@ -4,7 +4,7 @@ seen:
   etcd-3: { isHealthy: false, leaderID: null }
 concerns: |
   exit 1
-  critical cluster crm: writes are failing because etcd has no quorum without etcd-1 and etcd-2. To do: bring node-1 or node-2 back. If that is impossible, remove the lost servers from the manifest (docs/replace-server.md), and see what would be lost: matriarch recover --dry-run
+  critical cluster crm: writes are failing because etcd has no quorum without etcd-1 and etcd-2. To do: bring node-1 or node-2 back. If that is impossible, remove the lost servers from the manifest (docs/repair/replace-server.md), and see what would be lost: matriarch recover --dry-run
   warning unseen node-1: node-1 could not be checked: no route to host. To do: make node-1 reachable; most changes are blocked until then
   warning unseen node-2: node-2 could not be checked: no route to host. To do: make node-2 reachable; most changes are blocked until then
   critical etcd etcd-3: etcd-3 is not healthy. To do: check the log: matriarch logs etcd-3 --errors

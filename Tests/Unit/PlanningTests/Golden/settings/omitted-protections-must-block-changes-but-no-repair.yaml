@@ -18,7 +18,7 @@ plan: |
 concerns: |
   exit 1
   critical replica postgres-3: postgres-3 is not running: its container has exited. To do: check the log: matriarch logs postgres-3 --errors
-  warning backup backups: the cluster has no backups. To do: declare backups (docs/backups.md), or write backups: none in the manifest
+  warning backup backups: the cluster has no backups. To do: declare backups (docs/operate/backups.md), or write backups: none in the manifest
 ---
 manifest: { postgres: { environment: { TZ: UTC } } }
 only: [declare or decline]

@@ -15,6 +15,6 @@ status: |
 
   etcd        3 of 3 members healthy
   haproxy     node-1, node-2, node-3: writes to postgres-1, reads from postgres-3
-  backups     none in the manifest; see docs/backups.md
+  backups     none in the manifest; see docs/operate/backups.md
 concerns: |
   exit 0

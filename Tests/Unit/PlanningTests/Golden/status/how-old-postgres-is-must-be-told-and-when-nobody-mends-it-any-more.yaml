@@ -19,7 +19,7 @@ only: ["postgres  ", version is supported]
 status: |
   postgres    14.23, which reached end of life in November 2026
 verify: |
-  broken: the PostgreSQL version is supported: PostgreSQL no longer receives security fixes: the cluster runs 14.23, which reached end of life in November 2026. To do: upgrade to a newer major version (see docs/upgrades.md)
+  broken: the PostgreSQL version is supported: PostgreSQL no longer receives security fixes: the cluster runs 14.23, which reached end of life in November 2026. To do: upgrade to a newer major version (see docs/change/upgrades.md)
 ---
 seen: { node-2: { clock: 1793527200 }, postgres-2: { container: { brought: { made: null } } } }
 only: [version is supported]
@@ -42,4 +42,4 @@ verify: |
 manifest: { backups: null }
 only: [backups, WAL archiving]
 verify: |
-  broken: backups are declared or declined: the cluster has no backups. To do: declare backups (docs/backups.md), or write backups: none in the manifest
+  broken: backups are declared or declined: the cluster has no backups. To do: declare backups (docs/operate/backups.md), or write backups: none in the manifest

@@ -10,7 +10,7 @@ status: |
   etcd        2 of 3 members healthy; losing another member may stop writes
   haproxy     node-1, node-2: writes to postgres-1, reads from postgres-2, postgres-3
               node-3: not responding
-  backups     none in the manifest; see docs/backups.md
+  backups     none in the manifest; see docs/operate/backups.md
   next        make node-3 reachable; most changes are blocked until then
 
   To look up a code in brackets, run `matriarch explain CODE`.

@@ -53,4 +53,4 @@ manifest: { postgres: { image: "ghcr.io/zalando/spilo-18:4.1-p2", version: 18 } 
 seen: { survey: {} }
 only: [blocked]
 plan: |
-  blocked: [upgrade-blocked] crm: Spilo archives WAL by itself (WAL_S3_BUCKET); expected no such archive, because both versions would use the same location. To do: Replace Spilo's backup variables with a backups block first (docs/backups.md).
+  blocked: [upgrade-blocked] crm: Spilo archives WAL by itself (WAL_S3_BUCKET); expected no such archive, because both versions would use the same location. To do: Replace Spilo's backup variables with a backups block first (docs/operate/backups.md).
