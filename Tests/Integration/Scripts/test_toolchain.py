@@ -49,7 +49,7 @@ class Toolchain(unittest.TestCase):
         self.assertEqual(read("Package.swift").splitlines()[0], f"// swift-tools-version: {OLDEST}")
 
     def test_the_pages_name_the_oldest_version(self):
-        for page in ("README.md", "CONTRIBUTING.md", "docs/start/first-cluster.md", "docs/reference/compatibility.md"):
+        for page in ("README.md", "CONTRIBUTING.md", "docs/start/install.md", "docs/reference/compatibility.md"):
             with self.subTest(page):
                 self.assertEqual(set(re.findall(r"Swift (\d[\d.]*\d)\S* or later", read(page))), {OLDEST})
 
