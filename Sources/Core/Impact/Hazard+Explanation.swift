@@ -130,7 +130,7 @@ extension Hazard {
         case .privilegedRole:
             (
                 "A role gains createrole, replication or bypassrls, or a membership that leads to one of them"
-                    + ", to superuser or to pg_read_all_data. Or a service gets Docker's socket, the cluster's files or a superuser's secret.",
+                    + ", to superuser, to pg_read_all_data or to pg_write_all_data. Or a service gets Docker's socket, the cluster's files or a superuser's secret.",
                 "Check that you trust the role's users or the service with all data."
             )
         case .loseBackups:

@@ -113,7 +113,7 @@ extension ProblemCode {
         cause: """
             `restore --undo` returns from an unfinished restore by renaming the directories that the restore has set \
             aside. A member could not list its directories, or no member has one that the restore has marked. They \
-            may have been deleted, or an earlier version of Matriarch may have begun the restore.
+            may have been deleted, or set aside without a mark.
             """,
         remedy: """
             If a server is unreachable, make it reachable. Otherwise, restore the previous data from object storage \

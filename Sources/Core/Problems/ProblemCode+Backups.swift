@@ -5,7 +5,7 @@ extension ProblemCode {
             .backupArchivingDisabled, .backupArchivingDelayed, .backupStorageUnavailable,
             .backupMissing, .backupWALGap, .backupTimelineConflict, .backupStalled, .backupPending,
             .backupCleanupFailed,
-            .backupUnencrypted, .uploadsNotBackedUp, .backupSecretTooShort, .backupCAFileInvalid,
+            .backupUnencrypted, .backupSecretTooShort, .backupCAFileInvalid,
             .checkBackupArchiving,
             .checkBackupRecent, .restoreTestDue, .restoreTestFailed, .restoreNoMembers,
             .restoreUndeclaredMember, .restoreStateUnknown, .restoreAlreadyDone,
@@ -152,7 +152,7 @@ extension ProblemCode {
             longer than `backups.retention`. If the credentials must not have delete permission, expire old \
             objects with a lifecycle rule for only the backups' prefix, `[PREFIX/]NAME/`, and set \
             `backups.retention` to a longer period than the rule uses. A rule for the whole bucket would also delete \
-            Supabase's uploads. See docs/operate/backups.md#lifecycle-rules.
+            other objects, such as uploaded files. See docs/operate/backups.md#lifecycle-rules.
             """)
 
     static let backupUnencrypted = Self(
@@ -212,16 +212,5 @@ extension ProblemCode {
         remedy: """
             Run `matriarch backup create`. See the codes `backup-missing`, `backup-wal-gap` and \
             `backup-storage-unavailable`.
-            """)
-
-    static let uploadsNotBackedUp = Self(
-        "uploads-not-backed-up", "Backups do not include Storage's files",
-        cause: """
-            Supabase's Storage keeps uploaded files in a volume on its server, and only their metadata in \
-            PostgreSQL. If that server is lost, the files are lost.
-            """,
-        remedy: """
-            Back up the volume separately, or configure Storage's S3 backend before the first upload. See \
-            docs/setup/supabase.md.
             """)
 }

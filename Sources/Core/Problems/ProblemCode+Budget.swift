@@ -3,7 +3,7 @@ extension ProblemCode {
     static let serverTooSmall = Self(
         "server-too-small", "A server has too little memory for its containers",
         cause: """
-            PostgreSQL with all connections in use, Supabase's services, etcd and the proxies together need more \
+            PostgreSQL with all connections in use, the declared services, etcd and the proxies together need more \
             memory than the server has. The kernel may kill processes under load. The total is an estimate, which \
             docs/setup/sizing.md explains.
             """,
@@ -27,12 +27,12 @@ extension ProblemCode {
     static let connectionsOvercommitted = Self(
         "connections-overcommitted", "Connection pools can exceed max_connections",
         cause: """
-            PgBouncer and Supabase's services together can open more connections than the leader allows, or a \
+            PgBouncer and the declared services together can open more connections than the leader allows, or a \
             service has no limit at all. Under load, the leader refuses logins.
             """,
         remedy: """
-            Add the line from the note to the manifest, and apply. You can also lower the services' pools, with the \
-            variables in docs/setup/sizing.md.
+            Add the line from the note to the manifest, and apply. You can also lower the services' pools in their \
+            `environment`.
             """)
 
     static let poolSmallerThanPossible = Self(

@@ -4,7 +4,7 @@ extension ProblemCode {
     static let checkLogins = Self(
         "check-logins", "Declared roles can log in",
         cause: """
-            The check fails if a role that members or Supabase's services use has another password or may not \
+            The check fails if a role that members or services use has another password or may not \
             log in. It also fails if a declared role is missing, may not log in or has an expired password, or if a \
             declared database refuses connections.
             """,

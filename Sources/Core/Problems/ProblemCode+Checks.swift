@@ -10,8 +10,8 @@ extension ProblemCode {
             .checkWalArchiving, .checkEtcdSpace, .checkClocks, .checkLeaderStable,
             .checkDataVolumes, .checkDataCorruption, .checkCrashes, .checkErrors, .checkConnections,
             .checkWraparound, .checkLongTransactions, .checkReplicationSlots,
-            .checkPostgresSupported, .checkMemberCertificates, .checkMigration, .checkRowSecurity,
-            .checkSupabaseAPI, .checkServicePlacement, .checkLogins, .checkRolePrivileges,
+            .checkPostgresSupported, .checkMemberCertificates, .checkMigration, .checkLogins,
+            .checkRolePrivileges,
             .checkTuning, .checkBudget,
             .checkReboot, .checkPasswordRequired, .operationalCheckFailed,
         ])
@@ -203,7 +203,7 @@ extension ProblemCode {
     static let checkDataVolumes = Self(
         "check-data-volumes", "All data is in volumes",
         cause: """
-            The check fails if a PostgreSQL member, an etcd member or Supabase's storage keeps its data inside its \
+            The check fails if a PostgreSQL member, an etcd member or a file storage service keeps its data inside its \
             container instead of a volume. That includes the WAL and tablespaces (docs/setup/sizing.md#tablespaces). \
             Recreating or removing that container would delete the data.
             """,
@@ -318,52 +318,17 @@ extension ProblemCode {
             Run `matriarch migrate status`.
             """)
 
-    static let checkRowSecurity = Self(
-        "check-row-security", "Row security protects the tables of Supabase's API",
-        cause: """
-            The anon key is public. The check fails if the role `anon` can read or change a table that has no \
-            row security, or can call a SECURITY DEFINER function that belongs to a superuser. It also \
-            names the views and other functions that `anon` can use with their owner's privileges.
-            """,
-        remedy: """
-            Run `ALTER TABLE … ENABLE ROW LEVEL SECURITY`, and create policies for the intended access. Or run \
-            `REVOKE ALL ON … FROM anon, authenticated`. Give a function another owner, or revoke it from `PUBLIC` too.
-            """)
-
     static let checkRolePrivileges = Self(
         "check-role-privileges", "No role has an undeclared path to a superuser",
         cause: """
             The check follows the memberships of each declared role that can log in. It fails if they lead to a \
             superuser, to `CREATEROLE`, to the server's files and programs, or to Realtime's tables, and the \
-            manifest does not say so. Whoever has that role's password can then take over the cluster. Earlier \
-            releases of `init --supabase` gave the role `app` such a path.
+            manifest does not say so. Whoever has that role's password can then take over the cluster.
             """,
         remedy: """
             For a path through `supabase_privileged_role`, give migrations a role of their own, as \
             docs/setup/supabase.md describes. Otherwise, run `REVOKE` or `ALTER ROLE … NOSUPERUSER NOCREATEROLE` with \
             `matriarch psql`. If the role is meant to be an administrator, declare `createrole: true` or \
             `memberOf: [postgres]` for it. No apply revokes the path by itself.
-            """)
-
-    static let checkSupabaseAPI = Self(
-        "check-supabase-api", "Supabase's API answers",
-        cause: """
-            On each server with a gateway, Auth, REST, Realtime and Storage must answer a request with the anon \
-            key. Auth, REST and Realtime must refuse a request without a key.
-            """,
-        remedy: """
-            Status 502 or 503 means that the gateway cannot reach the service, or the service cannot reach the \
-            database. Status 400, 401 or 403 usually means that the anon key was not signed with the secret \
-            `jwt`. Check the logs of the gateway and the service.
-            """)
-
-    static let checkServicePlacement = Self(
-        "check-service-placement", "Services that depend on one server",
-        cause: """
-            This check never fails. It names the services that the loss of one server would stop, and uploads \
-            that have no backup.
-            """,
-        remedy: """
-            List several servers under each service's `nodes` (docs/setup/supabase.md).
             """)
 }

@@ -83,7 +83,7 @@ extension ProblemCode {
             leader.
             """,
         remedy: """
-            Run `matriarch start cluster.yaml`. Patroni then elects a leader within 30 seconds.
+            Run `matriarch start cluster.yaml`. Patroni then elects a leader.
             """)
 
     static let etcdQuorumLost = Self(

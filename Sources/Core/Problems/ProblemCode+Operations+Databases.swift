@@ -34,18 +34,6 @@ extension ProblemCode {
             ROLE`.
             """)
 
-    static let unfilteredWrites = Self(
-        "unfiltered-writes", "PostgREST accepts DELETE and UPDATE without a filter",
-        cause: """
-            Supabase relies on the `safeupdate` library to reject such requests, but the Spilo image does not \
-            include it. A request without a filter changes every row that the role can access.
-            """,
-        remedy: """
-            Use a current gateway configuration from `examples/supabase`, which refuses such requests, or an image \
-            that includes `safeupdate`. The note remains if the gateway's rules are in a mounted file. To accept \
-            the risk instead, set `allowUnfilteredWrites: true` under `supabase.rest` (docs/setup/supabase.md).
-            """)
-
     static let extensionsUpdated = Self(
         "extensions-updated", "Spilo updates some extensions by itself",
         cause: """

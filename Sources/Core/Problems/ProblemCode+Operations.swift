@@ -8,7 +8,7 @@ extension ProblemCode {
             .patroniConfigUnreadable, .maintenanceBreaksQuorum, .startNeedsLeader,
             .unsafeStartOrder, .cannotKeepMember, .recoveryStateChanged, .etcdNotResponding,
             .etcdRecoveryNotNeeded, .etcdMustBeRecreated, .replayPaused, .extensionsOutdated,
-            .md5Passwords, .unfilteredWrites, .extensionsUpdated,
+            .md5Passwords, .extensionsUpdated,
         ])
 
     static let unknownMember = Self(

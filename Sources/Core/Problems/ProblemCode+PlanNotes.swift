@@ -55,9 +55,9 @@ extension ProblemCode {
             """)
 
     static let observationOutdated = Self(
-        "observation-outdated", "An earlier version saved the observation",
+        "observation-outdated", "The saved observation has incomplete digests",
         cause: """
-            That version left some lines out of its digests of `compose.yaml` and the env files. The plan writes \
+            The observation leaves some lines out of its digests of `compose.yaml` and the env files. The plan writes \
             these files if their containers change, but cannot detect manual edits to them.
             """,
         remedy: "Run `matriarch observe` again.")

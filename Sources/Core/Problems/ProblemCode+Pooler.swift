@@ -61,7 +61,7 @@ extension ProblemCode {
     static let poolerLoginOptions = Self(
         "pooler-login-options", "PgBouncer will no longer ignore the options startup parameter",
         cause: """
-            An earlier version of Matriarch configured PgBouncer to ignore the settings that a client sends at \
+            The running PgBouncer is configured to ignore the settings that a client sends at \
             login, as in `options='-c statement_timeout=5s'`. After this apply, PgBouncer either applies such a \
             setting or refuses the login with `unsupported startup parameter`. It reads the list of settings to \
             apply only when it starts.

@@ -4,9 +4,7 @@ extension ProblemCode {
         codes: [
             .unsafeManifest,
             .parameterDecreaseMixed, .configurationNeedsLeader, .slotsNeedWalLevel,
-            .slotsKeyConflict, .hbaBlocksReplication, .hbaBlocksHaproxy, .supabaseNoMailServer,
-            .supabaseNoPublicUrl, .supabasePlainGateway, .supabaseUrlNotServed,
-            .supabaseStudioPassword, .supabaseUploads,
+            .slotsKeyConflict, .hbaBlocksReplication, .hbaBlocksHaproxy,
             .settingOverridden, .settingMadeInSQL, .memorySettingTooLarge, .serverTooSmall,
             .sharedMemoryTooSmall, .connectionsOvercommitted, .poolSmallerThanPossible,
         ])
@@ -41,8 +39,8 @@ extension ProblemCode {
             leader. An election may be in progress.
             """,
         remedy: """
-            Wait for Patroni to elect a leader, which usually takes less than half a minute, and try again. If there \
-            is still no leader, run `matriarch status` and see docs/repair/runbook.md.
+            Wait for Patroni to elect a leader (docs/operate/failover.md#how-long-a-failover-takes), and try again. \
+            If there is still no leader, run `matriarch status` and see docs/repair/runbook.md.
             """)
 
     static let slotsNeedWalLevel = Self(
@@ -96,71 +94,6 @@ extension ProblemCode {
             Add a rule such as this one to `postgres.spiloConfiguration.postgresql.pg_hba`:
 
                 host all all samenet scram-sha-256
-            """)
-
-    static let supabaseNoMailServer = Self(
-        "supabase-no-mail-server", "Supabase Auth cannot send email",
-        cause: """
-            `supabase.auth` has no mail server. Users who sign up must confirm their address, but never receive the \
-            confirmation email, so they cannot log in.
-            """,
-        remedy: """
-            Set `GOTRUE_SMTP_HOST` and `GOTRUE_SMTP_ADMIN_EMAIL` under `supabase.auth.environment`. To skip email \
-            confirmation instead, set `GOTRUE_MAILER_AUTOCONFIRM: true`.
-            """)
-
-    static let supabaseNoPublicUrl = Self(
-        "supabase-no-public-url", "Supabase Storage has no public URL configured",
-        cause: """
-            Without a public URL, Storage builds URLs from the request that the gateway forwards. Behind an HTTPS \
-            proxy these URLs begin with `http`, so large uploads fail.
-            """,
-        remedy: """
-            Set `supabase.publicURL` to the URL at which browsers reach the gateway, such as \
-            `https://api.example.com` (docs/setup/supabase.md).
-            """)
-
-    static let supabasePlainGateway = Self(
-        "supabase-plain-gateway", "Supabase's gateway is reached without TLS",
-        cause: """
-            `supabase.publicURL` begins with `http://`, and names a public address or a domain. Anyone on the network \
-            path can read the users' passwords, their tokens and the API keys.
-            """,
-        remedy: """
-            Put a reverse proxy with a publicly trusted certificate in front of the gateway, and set \
-            `supabase.publicURL` to its `https://` URL (docs/setup/supabase.md).
-            """)
-
-    static let supabaseUrlNotServed = Self(
-        "supabase-url-not-served", "Supabase's public URL names a server without the gateway",
-        cause: """
-            `supabase.publicURL` has the address of one server, which does not run both HAProxy and the gateway. \
-            Auth and Storage put that URL into emails, tokens and links to uploads.
-            """,
-        remedy: """
-            Set `supabase.publicURL` to a load balancer or DNS name for all servers, and give your applications \
-            that URL (docs/setup/supabase.md).
-            """)
-
-    static let supabaseStudioPassword = Self(
-        "supabase-studio-password", "Supabase Studio uses the password of a different role",
-        cause: """
-            `POSTGRES_USER_READ_WRITE` makes Studio log in as a role other than `supabase_admin`, but \
-            `POSTGRES_PASSWORD` still has its default value, which is the password of `supabase_admin`.
-            """,
-        remedy: """
-            Under `supabase.studio.environment`, either remove `POSTGRES_USER_READ_WRITE`, or set \
-            `POSTGRES_PASSWORD` to the password of that role.
-            """)
-
-    static let supabaseUploads = Self(
-        "supabase-uploads-unprotected", "Supabase's uploads have one copy and no backup",
-        cause: """
-            Storage keeps uploaded files on one server's disk. Neither replication nor the cluster's backups \
-            include them.
-            """,
-        remedy: """
-            Back up that volume yourself, or keep the uploads in object storage (docs/setup/supabase.md).
             """)
 
     static let settingOverridden = Self(

@@ -41,7 +41,7 @@ package struct ProblemCode: Hashable, Sendable, CustomStringConvertible {
         health, rollout, upgrades, migrations, servers, operations, etcd, routing, settings, roles,
         pooler,
         backups, tls,
-        firewall, regions, sites, removal, planNotes, checks, writeChecks, failoverChecks,
+        firewall, regions, sites, supabase, removal, planNotes, checks, writeChecks, failoverChecks,
     ]
 
     private static let byID = Dictionary(topics.flatMap(\.codes).map { ($0.id, $0) }) { first, _ in

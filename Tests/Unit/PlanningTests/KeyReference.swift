@@ -118,8 +118,12 @@ struct KeyReference {
 
     private static func cost(of row: ImpactTable.Row, at path: [String], in entry: Entry) -> String?
     {
-        let edits = ImpactTable.Edit.allCases.compactMap { edit in
-            row.outcomes[edit].flatMap(ImpactTable.words).map { "\(edit): \($0)" }
+        let outcomes = ImpactTable.Edit.allCases.compactMap { edit in
+            row.outcomes[edit].flatMap(ImpactTable.words).map { (edit: "\(edit)", words: $0) }
+        }
+        let edits = outcomes.map(\.words).withoutDuplicates.map { words in
+            outcomes.filter { $0.words == words }.map(\.edit).joined(separator: " or ")
+                + ": \(words)"
         }
         guard !edits.isEmpty else { return nil }
         var example = row.values.filter { !$0.isEmpty }.map { "`\($0)`" }.joined(separator: " → ")
