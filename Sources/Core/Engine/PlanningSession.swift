@@ -111,6 +111,10 @@ package struct PlanningSession: Sendable {
         if goal.policy.appliesManifest, desired.spansRegions { questions.insert(.roundTrips) }
         var first = await observe(questions)
         let duration = deadline?.elapsed ?? .zero
+        if SitePair(desired, first)?.mayBeTorn == true, hasTime(for: duration) {
+            let next = await observe(questions)
+            if hasTime() { first = next }
+        }
         // Each look waits some seconds for the store of the backups, which is not worth it in an outage.
         for _ in 0..<2
         where first.backups?.isBeingAsked == true && ClusterHealth(first).acceptsWrites {
@@ -139,7 +143,9 @@ package struct PlanningSession: Sendable {
     package func lookAtRest(
         withExtensions: Bool = false, toAct: Bool = false, waiting: @Sendable (String) -> Void
     ) async throws(Refusal) -> Look {
-        let observed = await settling.look(at: desired, time: time, waiting: waiting) {
+        let observed = await settling.look(
+            at: desired, awaitsSwitch: goal.policy.appliesManifest, time: time, waiting: waiting
+        ) {
             await see()
         } isUrgent: {
             guard toAct else { return false }

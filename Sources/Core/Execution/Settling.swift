@@ -10,11 +10,13 @@ package final class Settling: Sendable {
 
     /// - Parameters:
     ///   - desired: the manifest, which also names the members that have no container.
+    ///   - awaitsSwitch: also wait for a switch of sites, which a forced promotion or a repair must not.
     ///   - waiting: told what is waited for, each time that it changes.
     ///   - observe: one whole look.
     ///   - isUrgent: whether something better than waiting can be done.
     package func look(
-        at desired: Desired? = nil, time: any Timekeeper, waiting: @Sendable (String) -> Void,
+        at desired: Desired? = nil, awaitsSwitch: Bool = false, time: any Timekeeper,
+        waiting: @Sendable (String) -> Void,
         observe: @Sendable () async -> Observed, isUrgent: (Observed) -> Bool = { _ in false }
     ) async -> Observed {
         var told: String?
@@ -27,7 +29,7 @@ package final class Settling: Sendable {
                 ? desired.map { Topology(placing: $0, asSeenIn: observed) } : nil
             // A switch of sites takes longer than an election, so it has its own limit.
             let switching =
-                began - start < Rules.timeToFollow
+                awaitsSwitch && began - start < Rules.timeToFollow
                 ? topology.flatMap {
                     Rules(topology: $0, health: ClusterHealth(observed)).switchInProgress
                 } : nil

@@ -204,6 +204,8 @@ import Testing
             (.standby, .stoppedBySwitch, "west", "resume:west promote:west"),
             (.stoppedBySwitch, .unreachable, "west", "site-role-conflict"),
             (.stoppedBySwitch, .promoted, "west", "resume:east"),
+            (.stoppedBySwitch, .promoted, "east", "site-switch-pending"),
+            (.promoted, .stoppedBySwitch, "west", "resume:west catch-up:west switch-sites"),
             (.standby, .promoted, "west", ""),
             (.primary, .promoted, "west", "fence:postgres-1 declare-standby"),
             (.primary, .primary, "west", "fence:postgres-1 declare-standby !data-loss"),
@@ -262,6 +264,34 @@ import Testing
         let action = try #require(look.plan.steps.first { $0.id == "fence:west-1" }).action
         let effects = try ActionEffects(look.blueprint).effects(of: action, seeing: look.observed)
         #expect(effects.count == (state == "- absent" ? 1 : 2))
+    }
+
+    /// An adopted member's data was not seen without its container, so its site got no note and could start again.
+    @Test("a promotion also fences a site that has only the project's directory")
+    func vacantSite() throws {
+        let look = try look(
+            .standby, .primary, primary: "east", goal: .sitePromoted, otherMember: "- vacant")
+        #expect(look.sitePair?.other.role == .empty)
+        #expect(outcome(look) == "fence:west:a promote:east !data-loss")
+    }
+
+    @Test("the primary site waits for a switch only if it has to switch back")
+    func switchBack() throws {
+        func transition(primary: String, other: String) throws -> String? {
+            let before = try look(.promoted, .standby, primary: primary)
+            var observed = before.observed
+            observed.siteReadings?["a"] = try State.reading(
+                "member c0ffee running postgres-1\nconfig \(State.promoted.configuration)\nrecovery [false, null, 1020]"
+            )
+            observed.siteReadings?["west:a"] = try State.reading(
+                "member facade running west-1\n\(other)config \(State.standby.configuration)")
+            return try Planner.propose(
+                desired: before.topology.desired, secrets: nil, observed: observed
+            ).transition
+        }
+        #expect(try transition(primary: "east", other: "switch running\n") == nil)
+        #expect(
+            try transition(primary: "west", other: "") == "west has not begun to follow east yet")
     }
 
     @Test("a site that has only data is not taken for an empty one")

@@ -43,6 +43,8 @@ struct SiteMember: Equatable, Sendable, Codable {
     var container: String?
     var name: MemberName
     var isStopped: Bool
+    /// Stands for a server that has the project's directory but no member's container, and may have data anywhere.
+    var isVacant: Bool?
     /// Whether PostgreSQL answers, and is not in recovery.
     var isWritable = false
     var isStandbyLeader = false
@@ -61,7 +63,7 @@ struct SiteMember: Equatable, Sendable, Codable {
     var system: String?
     /// Its folder in the bucket, if the data comes from a restore.
     var restoredPlace: String?
-    /// Whether site_switch.py is switching the sites in its container, possibly for an apply that was killed.
+    /// Whether site_switch.py is changing the role of a site in its container, possibly for an apply that was killed.
     var runsSwitch: Bool?
 
     /// Changes with a major upgrade and with an in-place restore, neither of which a standby can replay.
@@ -79,9 +81,11 @@ struct SiteMember: Equatable, Sendable, Codable {
             if key == "member", words.count == 3 {
                 members.append(
                     SiteMember(
-                        container: words[1] == "absent" ? nil : words[0],
+                        container: words[0] == "-" ? nil : words[0],
                         name: MemberName(words[2]),
-                        isStopped: ["exited", "created", "dead", "absent"].contains(words[1])))
+                        isStopped: words[0] == "-"
+                            || ["exited", "created", "dead"].contains(words[1]),
+                        isVacant: words[1] == "vacant" ? true : nil))
             } else if !members.isEmpty {
                 members[members.count - 1].read(
                     key, word: words.first, json: try? JSONText.value(of: parts[1]))
@@ -128,6 +132,7 @@ extension Observer {
                 program.text(with: [
                     "site": site.name, "project": site.project.name, "volume": Spilo.paths.volume,
                     "data": Spilo.paths.data, "prefix": site.postgres.memberPrefix,
+                    "directory": site.project.directory,
                     "api": Endpoint("127.0.0.1", ContainerPort.patroni, scheme: site.scheme).url,
                 ])
             }

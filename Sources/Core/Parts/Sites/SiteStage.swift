@@ -32,7 +32,9 @@ struct SiteStage {
             return draft.block(
                 code: .siteSwitchPending, own.name, seen: running,
                 expected: "the end of that switch, which an earlier apply has started",
-                remedy: "Apply again in a minute.")
+                remedy:
+                    "Apply again when it has ended. It gives up on any wait after rollout.stepTimeout."
+            )
         }
         if pair.isDeclaredStandby { checkAsStandby() } else { checkAsPrimary() }
         fenceBeforeCopy()
@@ -51,6 +53,8 @@ struct SiteStage {
             guard pair.isDeclaredStandby else { return stopped.name == own.name }
             finishSwitch(of: stopped)
         } else if own.record.isSwitching {
+            // The other site's plan resumes this one, and then switches back.
+            if !pair.isDeclaredStandby, ownRole == .standby, other.role == .primary { return true }
             resume(own.name, done: ownRole == .standby ? .followsOtherSite : .commandSucceeded)
         } else {
             return false
@@ -62,7 +66,8 @@ struct SiteStage {
 
     func switchSites() {
         guard pair.isDeclaredStandby, ownRole == .primary, other.role == .standby else { return }
-        if let obstacle = pair.obstacleToSwitch {
+        let resumesOther = other.record.isSwitching && other.unseen.isEmpty && other.contact != nil
+        if !resumesOther, let obstacle = pair.obstacleToSwitch {
             return draft.block(
                 code: .siteBehind, other.name, seen: obstacle,
                 expected: "a reachable standby site that streams, before writes move there",
@@ -78,6 +83,7 @@ struct SiteStage {
                     "Set sites.primary back to \(own.name), apply the other changes, and switch afterwards."
             )
         }
+        if resumesOther { resume(other.name) }
         let before = draft.steps.map(\.id)
         let cause = Cause.field(
             "sites.primary", from: .text(own.name.rawValue), to: .text(other.name.rawValue))
@@ -199,7 +205,8 @@ struct SiteStage {
             let task = FenceMember(site: site.name, member: place.member.name, node: place.node)
             return [
                 draft.add(
-                    "fence:\(place.member.name)", .task(task),
+                    "fence:\(place.member.isVacant == true ? place.node.rawValue : place.member.name.rawValue)",
+                    .task(task),
                     because: [.topology("only \(pair.opposite(site.name).name) may accept writes")],
                     after: last, done: .commandSucceeded, limit: .seconds(120),
                     disruption: disruption)
@@ -242,16 +249,22 @@ extension Rules {
     var switchInProgress: String? {
         guard let pair = SitePair(topology.desired, observed) else { return nil }
         if let running = pair.runningSwitch { return running }
-        let own = pair.own
-        guard own.role == .standby, !topology.desired.followsOnlyArchive, !pair.hasOtherLineage,
-            own.settings?.isPaused == false, own.unseen.isEmpty,
-            own.runningMembers.count == topology.members.count,
-            let now = pair.other.writer?.member.clock,
-            now.distance(since: pair.other.record.promotedAt).magnitude
-                < Self.timeToFollow.wholeSeconds,
-            followsOtherSite != .holds
+        guard let standby = pair.standby, !topology.desired.followsOnlyArchive,
+            !pair.hasOtherLineage,
+            standby.settings?.isPaused == false, standby.unseen.isEmpty,
+            standby.runningMembers.count == standby.members.count
         else { return nil }
-        return "\(own.name) has not begun to follow \(pair.other.name) yet"
+        let primary = pair.opposite(standby.name)
+        // The primary site needs its standby only to switch back.
+        let isAwaited =
+            standby.name == pair.own.name
+            ? standby.members.count == topology.members.count && followsOtherSite != .holds
+            : pair.isDeclaredStandby && pair.obstacleToSwitch != nil
+        guard isAwaited, let now = primary.writer?.member.clock,
+            now.distance(since: primary.record.promotedAt).magnitude
+                < Self.timeToFollow.wholeSeconds
+        else { return nil }
+        return "\(standby.name) has not begun to follow \(primary.name) yet"
     }
 }
 

@@ -14,6 +14,8 @@ struct SiteState {
     let members: [Located]
     /// The members that have data, if no server has a container. Nothing then shows which role the site would start in.
     let bareData: [Located]
+    /// Where a fence can be noted: at the members, or else on the servers that have the project's directory.
+    let fenceable: [Located]
     /// The servers that could not be observed, with the reason.
     let unseen: [(node: NodeName, reading: Reading<[SiteMember]>)]
     let settings: SiteSettings?
@@ -29,7 +31,9 @@ struct SiteState {
             (reading.value ?? []).map { (node: node, member: $0) }
         }
         members = found.filter { $0.member.container != nil }
-        bareData = members.isEmpty ? found : []
+        bareData = members.isEmpty ? found.filter { $0.member.isVacant != true } : []
+        let holders = members + bareData
+        fenceable = holders.isEmpty ? found : holders
         unseen = readings.filter { $0.reading.value == nil }
         let all = members.map(\.member)
         // A replica reads a change one loop after the leader. A stopped member may have missed several.
@@ -118,11 +122,15 @@ struct SitePair {
         }
     }
 
-    /// Names the member that is carrying out a switch, if one is.
+    /// Names the member that is carrying out a switch, unless this site has already got the writes as declared.
     var runningSwitch: String? {
-        (own.members + other.members).first { $0.member.runsSwitch == true }
+        let isDone = own.role == .primary && !isDeclaredStandby && other.role == .standby
+        return (own.members + (isDone ? [] : other.members)).first { $0.member.runsSwitch == true }
             .map { "\($0.member.name) is still switching the sites" }
     }
+
+    /// Whether the sites may have been read on either side of a promotion, which would show two standbys.
+    var mayBeTorn: Bool { own.role == .standby && other.role == .standby && stoppedBySwitch == nil }
 
     /// Why the opposite site may still accept writes; `nil` if every one of its servers shows that it does not.
     func obstacle(toPromoting site: ClusterName) -> String? {

@@ -67,7 +67,10 @@ struct ChangeSite: Action.Task {
         var place = pair[site].contact
         switch verb {
         case .catchUp, .switchOver:
-            if let obstacle = pair.obstacleToSwitch { throw MissingFact(obstacle) }
+            // Catching up is harmless, and waits for a standby that has only just been resumed.
+            if verb != .catchUp, let obstacle = pair.obstacleToSwitch {
+                throw MissingFact(obstacle)
+            }
             let target = desired.otherSite?.placesForOtherSite.first {
                 $0.name.rawValue == pair.other.standbyLeader?.node.rawValue
             }
@@ -117,7 +120,7 @@ extension SitePair {
     /// A primary comes last, so that no replica takes over from it.
     var membersToFence: [SiteState.Located] {
         other.role == .standby && other.unseen.isEmpty
-            ? [] : (other.members + other.bareData).puttingLast { $0.member.isWritable }
+            ? [] : other.fenceable.puttingLast { $0.member.isWritable }
     }
 }
 
@@ -149,7 +152,7 @@ struct FenceMember: Action.Task {
     func effects(_ facts: Facts) throws -> [Effect] {
         let pair = try facts.sitePair()
         guard
-            let place = (pair[site].members + pair[site].bareData).first(where: {
+            let place = pair[site].fenceable.first(where: {
                 $0.node == node && $0.member.name == member
             })
         else { throw MissingFact("the container of \(member) on \(node) was not found") }

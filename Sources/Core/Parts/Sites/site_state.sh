@@ -2,8 +2,8 @@
 # Reports the members of one site on this server, whether or not they are running. It changes nothing.
 #
 # Parameters: `site` and `project` (labels of the containers), `volume` and `data` (paths inside them), `api` (the URL
-# of Patroni inside them), `prefix` (of the members' names). Each line is a word and a value, which is empty if it
-# could not be read.
+# of Patroni inside them), `prefix` (of the members' names), `directory` (of the project). Each line is a word and a
+# value, which is empty if it could not be read.
 
 command -v docker > /dev/null || exit 0
 
@@ -34,4 +34,7 @@ printf '%s\n' "$members" | while read -r id state name; do
         eval "$from_files"
 done 2> /dev/null
 
-[ "$members" ] || docker volume ls -q | sed -n "s/^${project}_\($prefix-[0-9][0-9]*\)\$/member - absent \1/p"
+[ "$members" ] && exit 0
+docker volume ls -q | sed -n "s/^${project}_\($prefix-[0-9][0-9]*\)\$/member - absent \1/p"
+# An adopted member's data can be anywhere.
+[ ! -d "$directory" ] || echo "member - vacant $prefix"

@@ -130,6 +130,18 @@ class Site:
         environment = os.environ | {"LC_ALL": "C", "PGOPTIONS": "--search_path=pg_catalog --role=none --statement_timeout=0"}
         return subprocess.run([str(path), *arguments], env=environment, capture_output=True, text=True, check=False).stdout
 
+    def announce(self) -> None:
+        """Takes a lock until the program ends. site_state.sh reports it, so that the next apply waits for the end."""
+        # A program that hangs must not prevent a forced promotion, so the lock excludes nobody.
+        with contextlib.suppress(Failure, OSError):
+            file = os.open(self.data / "PG_VERSION", os.O_RDONLY)
+
+            def lock() -> bool:
+                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                return True
+
+            wait_for("the lock", 2, lock)
+
     def shutdown_position(self) -> int | None:
         """The first byte after the start of the shutdown checkpoint, which is the last record of a clean stop."""
         control = self.run("pg_controldata", str(self.data))
@@ -157,8 +169,6 @@ class Site:
         wait_for("WAL archiving to catch up", self.request["patience"], lambda: not any(path.exists() for path in waiting))
 
     def switch(self) -> None:
-        # Held until the program ends. site_state.sh reports it, so that the next apply waits instead of interfering.
-        fcntl.flock(os.open(self.data / "PG_VERSION", os.O_RDONLY), fcntl.LOCK_EX)
         target = Patroni(self.request["target"], self.local)
         if not self.own.is_primary():
             raise Failure("this member is no longer the primary")
@@ -202,6 +212,8 @@ class Site:
 def main(request: Json) -> None:
     signal.signal(signal.SIGHUP, signal.SIG_IGN)
     site = Site(request)
+    if request["verb"] != "catch_up":
+        site.announce()
     try:
         {"catch_up": site.catch_up, "switch": site.switch, "promote": site.promote, "resume": site.resume}[request["verb"]]()
     except (Failure, OSError) as failure:
