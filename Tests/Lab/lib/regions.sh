@@ -34,6 +34,7 @@ delay() {
     local times=${1:-} operator=0 options=() paths=() pair one other index=0 server trips
     [ "$times" != off ] || { delay_off; return; }
     [ "$times" != sites ] || { delay_sites "${2:-}"; return; }
+    [ "$times" != operator ] || { delay_operator "${2:-}"; return; }
     [[ $times =~ ^[0-9]+,[0-9]+,[0-9]+$ ]] || usage "lab delay 30,100,150 [--operator MS] [--loss PERCENT] [--mtu BYTES]"
     shift
     while [ $# -gt 0 ]; do
@@ -75,6 +76,18 @@ delay_sites() {
     done
     delay_redirect hil-1 "$(address_of node-1)" "$(address_of node-2)" "$(address_of node-3)"
     say "round trip: $1 ms between hil-1 and the other servers"
+}
+
+delay_operator() {
+    local paths=() server here
+    [[ $1 =~ ^[0-9]+$ ]] || usage "lab delay operator MS"
+    here=$(address_of node-1)
+    here=${here%.*}.1
+    for server in node-1 node-2 node-3; do paths+=("$(address_of $server),$here,$1"); done
+    delay_off
+    delay_start "$(basename "$(readlink "/sys/class/net/$(interface_of node-1)/master")")" "${paths[@]}"
+    for server in node-1 node-2 node-3; do delay_redirect $server "$here"; done
+    say "round trip: $1 ms between this machine and node-1 to node-3"
 }
 
 delay_start() { # BRIDGE ARGUMENT…
