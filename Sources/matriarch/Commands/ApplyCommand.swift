@@ -18,7 +18,7 @@ struct ApplyCommand: AsyncParsableCommand {
             `matriarch unlock --help`.
 
             With --yes and without --plan, apply acquires the lock, computes a plan and applies \
-            it. If apply had to wait for the lock, it applies only what remains of the plan \
+            it. If apply had to wait for another apply, it applies only what remains of the plan \
             that it showed.
 
             After the first interrupt (Ctrl-C or SIGTERM), running steps finish and no new step \

@@ -34,7 +34,7 @@ final class LockNodes: NodeHolder {
         state.withLock { $0.holders[node] = Array("\(owner.author.apply)\n1\n\(line)\n".utf8) }
     }
     func free(_ node: NodeName) { state.withLock { $0.holders[node] = nil } }
-    func answer(_ node: NodeName, _ result: CommandResult) {
+    func answer(_ node: NodeName, _ result: CommandResult?) {
         state.withLock { $0.answers[node] = result }
     }
     func cutOff(_ node: NodeName) { _ = state.withLock { $0.unreachable.insert(node) } }

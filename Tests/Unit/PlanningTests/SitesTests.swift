@@ -294,6 +294,19 @@ import Testing
             try transition(primary: "west", other: "") == "west has not begun to follow east yet")
     }
 
+    /// After a killed switch and a revert, HAProxy kept the other site's servers, and the apply ended with changes left.
+    @Test("the plan that resumes a site also reloads its HAProxy")
+    func reloadAfterResume() throws {
+        var observed = try look(.pausedBySwitch, .standby, primary: "east").observed
+        observed.nodes = try look(.pausedBySwitch, .standby, primary: "west").observed.nodes
+        let desired = try desired("east")
+        let secrets = Secrets(desired.secrets.mapValues { Secret($0.variable ?? "") }).completed(
+            for: desired)
+        let steps = try Planner.propose(desired: desired, secrets: secrets, observed: observed)
+            .plan.steps.map(\.id.rawValue)
+        #expect(steps.contains("resume:east") && steps.contains("reload:haproxy@a"), "\(steps)")
+    }
+
     @Test("a site that has only data is not taken for an empty one")
     func otherSiteWithoutContainers() throws {
         let look = try look(.primary, .promoted, primary: "west", otherMember: "- absent")

@@ -2,7 +2,8 @@
 package struct ClusterLock: Sendable {
     /// The apply that holds it.
     package let apply: String
-    /// It was not free at first.
+    /// Another apply held it at first, possibly for a newer manifest. The commands that a killed apply has left
+    /// running do not count, because that apply changes nothing more.
     private(set) var hasWaited = false
     private var holds: [LockedNode] = []
 
@@ -36,11 +37,11 @@ package struct ClusterLock: Sendable {
             throw LockRefusal(error.description)
         }
         let began = time.now
-        var number = 0
+        var (number, wasHeld) = (0, false)
         while true {
             switch try await attempt(command, nodes, apply, holder) {
             case .had(var lock):
-                lock.hasWaited = number > 0
+                lock.hasWaited = wasHeld
                 return lock
             case .taken(let node, let obstacle):
                 let wait = LockWait(
@@ -48,6 +49,7 @@ package struct ClusterLock: Sendable {
                 guard wait.waited < patience, !Task.isCancelled else { throw LockRefusal(wait) }
                 waiting(wait)
                 number += 1
+                if case .held = obstacle { wasHeld = true }
                 // flock has no call to be told by: asked anew, at odds with the other's own turns.
                 await time.sleep(for: min(pause(apply, number), patience - wait.waited))
             }

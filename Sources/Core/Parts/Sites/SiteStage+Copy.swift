@@ -76,7 +76,6 @@ extension SiteStage {
                 member, copying: first.name.rawValue, order,
                 done: .streaming(member.name, maxLag: situation.maxLag))
         }
-        ReloadStage(draft).plan()
     }
 
     /// A container keeps the major version of the data that it first started with, so an existing one is recreated.

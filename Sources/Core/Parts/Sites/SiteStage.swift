@@ -50,15 +50,17 @@ struct SiteStage {
         if let reason = reasonToCopy {
             copyPrimarySite(because: reason)
         } else if let stopped = pair.stoppedBySwitch {
-            guard pair.isDeclaredStandby else { return stopped.name == own.name }
-            finishSwitch(of: stopped)
+            guard pair.isDeclaredStandby || stopped.name == own.name else { return false }
+            if pair.isDeclaredStandby { finishSwitch(of: stopped) }
         } else if own.record.isSwitching {
-            // The other site's plan resumes this one, and then switches back.
-            if !pair.isDeclaredStandby, ownRole == .standby, other.role == .primary { return true }
-            resume(own.name, done: ownRole == .standby ? .followsOtherSite : .commandSucceeded)
+            // Otherwise the other site's plan resumes this one, and then switches back.
+            if pair.isDeclaredStandby || ownRole != .standby || other.role != .primary {
+                resume(own.name, done: ownRole == .standby ? .followsOtherSite : .commandSucceeded)
+            }
         } else {
             return false
         }
+        ReloadStage(draft).plan()
         return true
     }
 
