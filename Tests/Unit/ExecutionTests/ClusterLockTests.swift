@@ -97,6 +97,25 @@ struct ClusterLockTests {
         )
     }
 
+    /// The apply after a killed one was refused, because its plan had changed while such commands were ending.
+    @Test("only a wait for another apply counts as one", arguments: [false, true])
+    func waited(isHeld: Bool) async throws {
+        if isHeld {
+            nodes.take("n-1", for: .test("b-1"))
+        } else {
+            nodes.answer("n-1", CommandResult(status: .exited(LockCommands.stillWorking)))
+        }
+        let lock = try await ClusterLock.acquire(
+            on: ["n-1"], for: .test("a-1"), project: project, patience: .seconds(5), holder: nodes,
+            time: StepTime()
+        ) { [nodes] _ in
+            nodes.free("n-1")
+            nodes.answer("n-1", nil)
+        }
+        #expect(lock.hasWaited == isHeld)
+        await lock.release()
+    }
+
     @Test("a node that cannot be reached any more gives no lock, and is not waited for")
     func unreachable() async throws {
         nodes.cutOff("n-2")
