@@ -77,6 +77,7 @@ probe_processes() {
             dockerd:*--userns-remap*--log-* | dockerd:*--log-*--userns-remap*) logs=told userns=1; continue ;;
             dockerd:*--userns-remap*) userns=1; continue ;;
             dockerd:*) logs=told; continue ;;
+            pg_rewind:*--help*) continue ;;
             pg_rewind:*) kind=rewind ;;
             postgres:*--single*) kind=recovery ;;
             postgres:*': startup waiting'*) continue ;;
