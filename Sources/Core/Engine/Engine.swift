@@ -127,6 +127,16 @@ package struct Engine: Sendable {
         }
     }
 
+    /// The first observation in which nothing is down, or the last one within `limit`.
+    func lookUntilWell(for limit: Duration) async throws(Refusal) -> Look {
+        let late = time.now + limit
+        while true {
+            let last = try await session.alone.lookAtRest { user.tell(.settling($0)) }
+            if (try? checkAllIsWell(last)) != nil || time.now >= late { return last }
+            await time.sleep(for: .seconds(1))
+        }
+    }
+
     /// Notes on the servers which containers differ still after their step, so that no later apply makes them
     /// anew for that.
     ///

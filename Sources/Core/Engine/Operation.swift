@@ -51,6 +51,18 @@ extension Engine {
         try await apply(shown, order)
     }
 
+    /// Like `apply`, after the other site's plan has run. That plan may have ended an outage that this site's empty
+    /// plan still reports.
+    package func applyAfterOtherSite(_ shown: Look) async throws {
+        guard shown.plan.isEmpty, (try? checkAllIsWell(shown)) == nil else {
+            return try await apply(shown)
+        }
+        let last = try await lookUntilWell(for: Transition.patience(shown.observed))
+        user.tell(.completed(last.omittingNotes(of: [shown])))
+        guard last.plan.isEmpty else { throw Refusal.remains(session.goal) }
+        try await apply(last)
+    }
+
     /// Where nothing is to do.
     func rest(_ look: Look) throws(Refusal) {
         user.tell(.ended(.nothingToDo))

@@ -151,7 +151,15 @@ struct ApplyCommand: AsyncParsableCommand {
             if !changing.isEmpty { try consent.ask(about: left) }
             for item in changing + prepared.filter(\.look.plan.isEmpty) {
                 left.removeAll { $0 == item.name }
-                try await about(item.name) { try await item.engine.apply(item.look) }
+                let followsOtherSite = changing.contains {
+                    $0.name == item.entry.desired.otherSite?.name
+                }
+                try await about(item.name) {
+                    if followsOtherSite {
+                        return try await item.engine.applyAfterOtherSite(item.look)
+                    }
+                    try await item.engine.apply(item.look)
+                }
             }
         } catch {
             guard prepared.count > 1, !left.isEmpty else { throw error }

@@ -304,6 +304,7 @@ import Testing
             for: desired)
         let steps = try Planner.propose(desired: desired, secrets: secrets, observed: observed)
             .plan.steps.map(\.id.rawValue)
+        #expect(try look(.pausedBySwitch, .standby, primary: "east").orderAmongSites < -1)
         #expect(steps.contains("resume:east") && steps.contains("reload:haproxy@a"), "\(steps)")
     }
 

@@ -251,7 +251,10 @@ extension Look {
     /// A standby has to get a new image or a higher `max_connections` before its primary. A copy, a new password and a
     /// lower `max_connections` have to come from the primary.
     package var orderAmongSites: Int {
-        guard topology.desired.isStandbySite else { return 0 }
+        guard topology.desired.isStandbySite else {
+            // A primary that an interrupted switch has stopped is resumed before anything else.
+            return plan.steps.contains { $0.action.task is ChangeSite } ? -2 : 0
+        }
         let live = observed.configuration?.value ?? .object([:])
         let dependsOnPrimary = plan.steps.contains { step in
             if case .patroni(.configure(let patch)) = step.action {
