@@ -284,7 +284,8 @@ import Testing
                 "member c0ffee running postgres-1\nconfig \(State.promoted.configuration)\nrecovery [false, null, 1020]"
             )
             observed.siteReadings?["west:a"] = try State.reading(
-                "member facade running west-1\n\(other)config \(State.standby.configuration)")
+                "member facade running west-1\n\(other)config \((other.isEmpty ? State.standby : .stoppedBySwitch).configuration)"
+            )
             return try Planner.propose(
                 desired: before.topology.desired, secrets: nil, observed: observed
             ).transition
@@ -306,6 +307,22 @@ import Testing
             .plan.steps.map(\.id.rawValue)
         #expect(try look(.pausedBySwitch, .standby, primary: "east").orderAmongSites < -1)
         #expect(steps.contains("resume:east") && steps.contains("reload:haproxy@a"), "\(steps)")
+    }
+
+    /// A killed apply had left a program at the other site, which could promote that site too.
+    @Test("a standby that may be about to be promoted is fenced, or waited for")
+    func runningPromotion() throws {
+        let member =
+            "c0ffee running west-1\nswitch running\nconfig \(State.standby.configuration)\nignored"
+        #expect(
+            outcome(
+                try look(
+                    .standby, .standby, primary: "east", goal: .sitePromoted, otherMember: member))
+                == "fence:west-1 promote:east !data-loss")
+        #expect(
+            outcome(
+                try look(.primary, .standby, primary: "east", isFenced: true, otherMember: member))
+                == "site-switch-pending")
     }
 
     @Test("a site that has only data is not taken for an empty one")

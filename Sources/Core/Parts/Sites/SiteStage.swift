@@ -68,7 +68,9 @@ struct SiteStage {
 
     func switchSites() {
         guard pair.isDeclaredStandby, ownRole == .primary, other.role == .standby else { return }
-        let resumesOther = other.record.isSwitching && other.unseen.isEmpty && other.contact != nil
+        let resumesOther =
+            other.record.isSwitching && other.unseen.isEmpty && other.contact != nil
+            && !pair.hasOtherLineage && situation.desired.sites?.isStreaming != false
         if !resumesOther, let obstacle = pair.obstacleToSwitch {
             return draft.block(
                 code: .siteBehind, other.name, seen: obstacle,

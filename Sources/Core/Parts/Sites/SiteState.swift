@@ -124,7 +124,7 @@ struct SitePair {
 
     /// Names the member that is carrying out a switch, unless this site has already got the writes as declared.
     var runningSwitch: String? {
-        let isDone = own.role == .primary && !isDeclaredStandby && other.role == .standby
+        let isDone = own.role == .primary && !isDeclaredStandby && other.record.finalPosition != nil
         return (own.members + (isDone ? [] : other.members)).first { $0.member.runsSwitch == true }
             .map { "\($0.member.name) is still switching the sites" }
     }

@@ -119,7 +119,9 @@ extension SitePair {
     /// The other site's members that must not run once this site is promoted by force, also if they are stopped now.
     /// A primary comes last, so that no replica takes over from it.
     var membersToFence: [SiteState.Located] {
+        // A program that is still running at either site may promote that standby.
         other.role == .standby && other.unseen.isEmpty
+            && !(own.members + other.members).contains { $0.member.runsSwitch == true }
             ? [] : other.fenceable.puttingLast { $0.member.isWritable }
     }
 }

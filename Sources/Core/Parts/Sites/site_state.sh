@@ -36,5 +36,5 @@ done 2> /dev/null
 
 [ "$members" ] && exit 0
 docker volume ls -q | sed -n "s/^${project}_\($prefix-[0-9][0-9]*\)\$/member - absent \1/p"
-# An adopted member's data can be anywhere.
-[ ! -d "$directory" ] || echo "member - vacant $prefix"
+# An adopted member's data can be anywhere. A lock alone leaves only hidden files.
+[ -z "$(ls "$directory" 2> /dev/null)" ] || echo "member - vacant $prefix"
