@@ -171,6 +171,7 @@ extension Concerns {
                 && way.addresses.allSatisfy { isGone(way, $0) || leads(way, on: $0.node) == false }
         }
         guard let lost else { return false }
+        if reportsLostPrimarySite() { return true }
         let refusal = lost.nodes.lazy.compactMap { node in
             self.answer(of: lost, on: node).flatMap {
                 lost.isRefused($0) ? lost.trouble($0, on: node) : nil

@@ -169,12 +169,15 @@ extension ImpactAssessment {
                 }
                     && !service.nodes.contains(address.node)
         }
+        // The promotion has already moved the service, and a refusal would also prevent the fence of this site.
+        let isSuperseded = SiteStage(draft)?.reasonToCopy == .superseded
         return [loss] + uploadsInContainer(live, isDeclared: true)
             + live.mounts.filter { !$0.isReadOnly }.map {
                 Impact(
                     .dataUnreachable,
                     "the files in \($0.source) stay on \(address.node), where \(address.service) no longer runs",
-                    requires: continues ? .detachData : nil, for: "\($0.source) of \(address)")
+                    requires: continues && !isSuperseded ? .detachData : nil,
+                    for: "\($0.source) of \(address)")
             }
     }
 

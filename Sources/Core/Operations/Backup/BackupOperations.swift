@@ -8,6 +8,12 @@ package struct CreateBackup {
     package func run(by runner: OperationRunner) async throws {
         try await runner.run(job) { look in
             let name = MakeBackup.maker(in: look, beside: try look.present())
+            if let pair = look.sitePair, pair.own.role == .standby {
+                throw UnknownName(
+                    text:
+                        "this site is the standby, and only the primary site takes backups; use the manifest of \(pair.other.name)"
+                )
+            }
             guard look.observed.backups != nil else {
                 throw UnknownName(
                     text: "\(name) has no access to object storage; see matriarch plan")

@@ -49,6 +49,17 @@ extension AdviceStage {
                 "Supabase's public URL names \(server.name), where HAProxy does not serve the gateway, so"
                     + " links in emails and to uploads will fail: change publicURL under supabase")
         }
+        if let other = desired.otherSite, !desired.isStandbySite,
+            other.nodes.contains(where: { node in
+                urls.contains { desired.namesGateway($0, on: node) }
+            })
+        {
+            draft.advise(
+                code: .supabaseUrlNotServed,
+                "Supabase's public URL names a server of the standby site \(other.name), where the services do not"
+                    + " run: set publicURL under supabase to a DNS name that you move with the primary site"
+            )
+        }
         if let studio = desired.service(.studio), studio.defaults.contains("POSTGRES_PASSWORD"),
             let user = studio.environment["POSTGRES_USER_READ_WRITE"], user != "supabase_admin"
         {
@@ -62,11 +73,16 @@ extension AdviceStage {
 
 extension Desired {
     /// Whether the URL names HAProxy's gateway port on a server that has no HAProxy or no gateway.
+    fileprivate func namesGateway(_ url: Template.Segment, on node: Node) -> Bool {
+        guard case .literal(let text) = url, let endpoint = Endpoint(written: text) else {
+            return false
+        }
+        return endpoint.port == haproxy?.gatewayPort
+            && [node.address, node.advertisedAddress].contains(endpoint.host)
+    }
+
     fileprivate func isUnserved(_ url: Template.Segment, on node: Node) -> Bool {
-        guard case .literal(let text) = url, let endpoint = Endpoint(written: text), let haproxy,
-            endpoint.port == haproxy.gatewayPort,
-            [node.address, node.advertisedAddress].contains(endpoint.host)
-        else { return false }
+        guard let haproxy, namesGateway(url, on: node) else { return false }
         return !haproxy.nodes.contains(node.name)
             || service(.gateway)?.nodes.contains(node.name) != true
     }

@@ -136,6 +136,14 @@ extension SiteStage {
                 expected: "the primary site, whose data the standby copies",
                 remedy: "Run the command with the manifest of \(other.name).")
         }
+        if policy.replacesData, !policy.removesCluster, ownRole == .primary, other.role == .standby
+        {
+            draft.advise(
+                code: .standbyCluster,
+                "the standby site \(other.name) keeps no copy of the current data: it either rewinds itself to"
+                    + " follow the new data, or needs an apply of its manifest, which copies that data"
+            )
+        }
         if !policy.starts.nodes(of: situation.desired).isEmpty, policy.secrets != .authority {
             refuseToRunAsPrimary()
         }

@@ -199,23 +199,24 @@ struct SiteStage {
             hazards: other.unseen.isEmpty ? [] : [.unfenced])
     }
 
-    /// Stops the members one after the other.
+    /// Stops the replicas together, and then a member that accepts writes.
     /// - Returns: what the next step comes after.
     func fence(
         _ members: [SiteState.Located], of site: SiteState, after: [StepID],
         disruption: Disruption = .writePause
     ) -> [StepID] {
-        members.reduce(after) { last, place in
+        func stop(_ place: SiteState.Located, after: [StepID]) -> StepID {
+            let name =
+                place.member.isVacant == true ? place.node.rawValue : place.member.name.rawValue
             let task = FenceMember(site: site.name, member: place.member.name, node: place.node)
-            return [
-                draft.add(
-                    "fence:\(place.member.isVacant == true ? place.node.rawValue : place.member.name.rawValue)",
-                    .task(task),
-                    because: [.topology("only \(pair.opposite(site.name).name) may accept writes")],
-                    after: last, done: .commandSucceeded, limit: .seconds(120),
-                    disruption: disruption)
-            ]
+            return draft.add(
+                "fence:\(name)", .task(task),
+                because: [.topology("only \(pair.opposite(site.name).name) may accept writes")],
+                after: after, done: .commandSucceeded, limit: .seconds(120), disruption: disruption)
         }
+        let replicas = members.filter { !$0.member.isWritable }.map { stop($0, after: after) }
+        let writers = members.filter(\.member.isWritable).map { stop($0, after: after + replicas) }
+        return after + replicas + writers
     }
 
     func liftFence(on nodes: [NodeName], after: [StepID]) {

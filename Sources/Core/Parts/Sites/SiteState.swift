@@ -173,9 +173,11 @@ struct SitePair {
     var lagSeconds: Int64? {
         guard let leader = standby?.standbyLeader?.member else { return nil }
         // The sites are read moments apart, and archiving moves an idle primary to its next segment.
-        let isNear = lagBytes.map { $0 <= DiskRoom.logFile } ?? true
-        if lagBytes?.bytes == 0 || leader.isStreaming && leader.hasReplayedAllReceived && isNear {
-            return 0
+        if lagBytes?.bytes == 0 { return 0 }
+        if leader.isStreaming, leader.hasReplayedAllReceived {
+            // A standby streams from a dead primary until its connection times out.
+            guard let lagBytes else { return nil }
+            if lagBytes <= DiskRoom.logFile { return 0 }
         }
         guard let commit = leader.lastCommit, let now = leader.clock else { return nil }
         let age = max(0, now.distance(since: commit))

@@ -97,6 +97,19 @@ extension Look {
 }
 
 extension Concerns {
+    /// Reports that clients of a standby site cannot write because its primary site does not respond.
+    /// - Returns: whether it did.
+    func reportsLostPrimarySite() -> Bool {
+        guard let pair = SitePair(situation.desired, observed), pair.own.role == .standby,
+            pair.other.writer == nil, pair.other.unseen.contains(where: \.reading.isObserved)
+        else { return false }
+        return tellOutage(
+            code: .noRouteToLeader, "the primary site \(pair.other.name) cannot be reached",
+            remedy:
+                "bring \(pair.other.name) back. If it is lost, \(SiteStage.promotion(of: pair.own.name))"
+        )
+    }
+
     /// Reports a switch that has stopped the primary, and has not promoted the other site.
     /// - Returns: whether it did.
     func awaitsSwitchOfSites() -> Bool {

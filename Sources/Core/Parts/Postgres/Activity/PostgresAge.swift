@@ -40,8 +40,13 @@ struct PostgresAge: Equatable, Sendable {
 
     /// How a cluster with this manifest gets the current release.
     func remedy(for postgres: Postgres) -> String {
-        postgres.image.isPublishedSpilo || postgres.image.updateDate != nil
-            ? "set postgres.updates: \(Moments.text(of: now).prefix(10)) and apply"
+        let today = String(Moments.text(of: now).prefix(10))
+        if postgres.image.updateDate.map({ $0 >= today }) == true {
+            return
+                "apply a later date in postgres.updates once the image's package repositories have them"
+        }
+        return postgres.image.isPublishedSpilo || postgres.image.updateDate != nil
+            ? "set postgres.updates: \(today) and apply"
             : "run matriarch image build"
     }
 

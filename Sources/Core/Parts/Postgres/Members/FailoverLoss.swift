@@ -70,10 +70,12 @@ extension Concerns {
                 code: .memberRewound, .rewind, .warning, of: .member(member.service),
                 "\(member) was rewound \(Duration.rounded(seconds: age)) ago to follow a new leader, which"
                     + " discarded the WAL that only \(member) had",
-                remedy: isSynchronous
-                    ? "check for lost writes unless a synchronous standby was promoted"
-                    : "check whether the application's last writes before the failover exist. To prevent"
-                        + " their loss, set postgres.synchronous: true")
+                remedy: observed.isStandby
+                    ? "nothing, if the primary site was restored. After a failover there, check for lost writes"
+                    : isSynchronous
+                        ? "check for lost writes unless a synchronous standby was promoted"
+                        : "check whether the application's last writes before the failover exist. To prevent"
+                            + " their loss, set postgres.synchronous: true")
         }
     }
 }
