@@ -78,7 +78,7 @@ CHANGING = [
     ("switchover --yes", "`patronictl switchover`", on_leader("patronictl switchover --force --candidate REPLICA")),
     ("restart REPLICA --yes", "`patronictl restart`", on_leader("patronictl restart --force shop REPLICA")),
     ("rebuild REPLICA --yes", "`patronictl reinit`", on_leader("patronictl reinit --force --wait shop REPLICA")),
-    ("maintain node-3 --yes",), ("maintain node-3 --done --yes",),
+    ("maintain node-3 --yes --accept outage",), ("maintain node-3 --done --yes",),
     ("backup create", "`wal-g backup-push`", wal_g(PUSH.replace("/alone", "-alone"))),
     ("backup verify",),
     ("backup dump -o shop.dump", "`pg_dump` over ssh", on_leader("pg_dump -Fc shop") + " > manual.dump"),
@@ -147,7 +147,8 @@ def measure(size, pattern):
     for rows, rounds in (READING, 3), (CHANGING, 1):
         for words, equivalent, line in ((*row, None, None)[:3] for row in rows if re.search(pattern, row[0])):
             if words.startswith("backup load"):
-                sql("CREATE DATABASE loaded", "CREATE DATABASE manual")
+                sql(*(f"DROP DATABASE IF EXISTS {name}" for name in ("loaded", "manual")),
+                    "CREATE DATABASE loaded", "CREATE DATABASE manual TEMPLATE template0")
             ours, manual = [], []
             for _ in range(rounds):
                 shell("rm -f imported.yaml report.tar" + " shop.dump" * words.startswith("backup dump"))
