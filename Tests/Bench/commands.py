@@ -26,6 +26,7 @@ from measure import BenchError, median, run_main  # noqa: E402
 LAB = pathlib.Path(lab.ROOT, "Tests/Lab")
 HOME = pathlib.Path(lab.WORK, "commands")
 MEMBER = "docker exec -i -u postgres $(docker ps -q --filter volume=/home/postgres/pgdata)"
+PROGRAMS = "/usr/lib/postgresql/15/bin"
 YAML = "/usr/bin/python3 -c 'import yaml; yaml.load(open(\"cluster.yaml\"), yaml.CSafeLoader)'"
 
 
@@ -81,8 +82,8 @@ CHANGING = [
     ("maintain node-3 --yes --accept outage",), ("maintain node-3 --done --yes",),
     ("backup create", "`wal-g backup-push`", wal_g(PUSH.replace("/alone", "-alone"))),
     ("backup verify",),
-    ("backup dump -o shop.dump", "`pg_dump` over ssh", on_leader("pg_dump -Fc shop") + " > manual.dump"),
-    ("backup load shop.dump loaded", "`pg_restore` over ssh", on_leader("pg_restore -d manual") + " < manual.dump"),
+    ("backup dump -o shop.dump", "`pg_dump` over ssh", on_leader(f"{PROGRAMS}/pg_dump -Fc shop") + " > manual.dump"),
+    ("backup load shop.dump loaded", "`pg_restore` over ssh", on_leader(f"{PROGRAMS}/pg_restore -d manual") + " < manual.dump"),
     ("restore --to latest --as early --yes",), ("restore --remove early --yes",),
     ("restore --to latest --table notes --yes",),
     ("upgrade upgraded.yaml --rehearse",),
