@@ -182,6 +182,7 @@ def create(_):
 
 
 def grow(_):
+    matriarch("backup create")
     large_cluster.add_backups(sql)
     large_cluster.declare_roles_and_databases(pathlib.Path("cluster.yaml"))
     record("large", "secrets, to generate the roles' passwords", matriarch("secrets"))

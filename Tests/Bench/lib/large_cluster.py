@@ -9,11 +9,11 @@ import lab
 import yaml
 
 ROLES, DATABASES, TABLES, DAYS = 1000, 200, 10_000, 365
-# Runs in the object store's container. The copies share the files of the first backup, and each begins in its own segment.
+# Runs in the object store's container. The copies share the files of the newest backup, and each begins in its own segment.
 COPY_BACKUPS = f"""
 import datetime, json, os, pathlib, shutil, sys
-(folder,) = pathlib.Path("/srv/backups/shop/shop").glob("*/basebackups_005")
-first = min(path for path in folder.iterdir() if path.is_dir())
+first = max(pathlib.Path("/srv/backups/shop/shop").glob("*/basebackups_005/*/metadata.json"), key=os.path.getmtime).parent
+folder = first.parent
 for day in range({DAYS}):
     segment = int(sys.argv[1]) + day
     name = f"{{first.name[:13]}}{{segment >> 8:08X}}{{segment & 255:08X}}"
@@ -53,9 +53,9 @@ def add_tables(sql):
 
 def add_backups(sql):
     """A backup for each day. The WAL archive gets only one segment for each."""
-    said = sql("SELECT 'segment', (pg_current_wal_lsn() - '0/0')::bigint >> 24", f"""DO $$ BEGIN FOR day IN 0..{DAYS} LOOP
+    said = sql("SELECT 'segment=' || ((pg_current_wal_lsn() - '0/0')::bigint >> 24)", f"""DO $$ BEGIN FOR day IN 0..{DAYS} LOOP
         PERFORM pg_logical_emit_message(false, '', ''), pg_switch_wal(); END LOOP; END $$""")
-    first = int(re.search(r"segment \| +(\d+)", said)[1]) + 1
+    first = int(re.search(r"segment=(\d+)", said)[1]) + 1
     subprocess.run(["docker", "exec", "matriarch-lab-store", "python3", "-c", COPY_BACKUPS, str(first)], check=True)
 
 
