@@ -72,7 +72,7 @@ extension AdviceStage {
 }
 
 extension Desired {
-    /// Whether the URL names HAProxy's gateway port on a server that has no HAProxy or no gateway.
+    /// Whether the URL names HAProxy's gateway port on this server.
     fileprivate func namesGateway(_ url: Template.Segment, on node: Node) -> Bool {
         guard case .literal(let text) = url, let endpoint = Endpoint(written: text) else {
             return false
@@ -81,6 +81,7 @@ extension Desired {
             && [node.address, node.advertisedAddress].contains(endpoint.host)
     }
 
+    /// Whether the URL names HAProxy's gateway port on a server that has no HAProxy or no gateway.
     fileprivate func isUnserved(_ url: Template.Segment, on node: Node) -> Bool {
         guard let haproxy, namesGateway(url, on: node) else { return false }
         return !haproxy.nodes.contains(node.name)

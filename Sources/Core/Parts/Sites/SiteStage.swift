@@ -53,7 +53,7 @@ struct SiteStage {
             guard pair.isDeclaredStandby || stopped.name == own.name else { return false }
             if pair.isDeclaredStandby { finishSwitch(of: stopped) }
         } else if own.record.isSwitching {
-            // Otherwise the other site's plan resumes this one, and then switches back.
+            // After a revert of a finished promotion, the other site's plan resumes this one, and switches back.
             if pair.isDeclaredStandby || ownRole != .standby || other.role != .primary {
                 resume(own.name, done: ownRole == .standby ? .followsOtherSite : .commandSucceeded)
             }

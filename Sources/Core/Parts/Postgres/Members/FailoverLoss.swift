@@ -71,7 +71,7 @@ extension Concerns {
                 "\(member) was rewound \(Duration.rounded(seconds: age)) ago to follow a new leader, which"
                     + " discarded the WAL that only \(member) had",
                 remedy: observed.isStandby
-                    ? "nothing, if the primary site was restored. After a failover there, check for lost writes"
+                    ? "check the primary site for lost writes, unless it was restored in place"
                     : isSynchronous
                         ? "check for lost writes unless a synchronous standby was promoted"
                         : "check whether the application's last writes before the failover exist. To prevent"
