@@ -73,17 +73,21 @@ extension ReadingSession {
     }
 
     /// One look, for what needs no secret.
-    /// - Parameters:
-    ///   - questions: what else is wanted.
-    ///   - withCosts: of the plan's steps.
+    /// - Parameter questions: what else is wanted.
     func look(
-        at desired: Desired, for goal: Goal = .manifest, asking questions: Set<ReadingNeed> = [],
-        withCosts: Bool = true
+        at desired: Desired, for goal: Goal = .manifest, asking questions: Set<ReadingNeed> = []
     ) async throws -> Look {
         let planning = planning(desired, nil, for: goal, options: PlanOptions())
         return try await about(desired.name) {
-            try await planning.look(
-                asking: questions, quotesLogs: true, withCosts: withCosts)
+            try await planning.look(asking: questions, quotesLogs: true)
+        }
+    }
+
+    /// Finds the containers and the leader, for a command that reports neither health nor drift.
+    func locate(_ desired: Desired) async throws -> Look {
+        let observed = await observer(of: desired).locate()
+        return try await about(desired.name) {
+            try Look(desired, nil, observed, for: .manifest, options: PlanOptions())
         }
     }
 }

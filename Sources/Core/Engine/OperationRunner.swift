@@ -40,11 +40,13 @@ package struct OperationRunner: Sendable {
         holder: any NodeHolder, time: any Timekeeper,
         for user: any ProcedureUser
     ) {
+        var session = session
+        session.readsCatalog = false
         (self.session, self.shell, self.web) = (session, shell, web)
         (self.holder, self.time, self.user) = (holder, time, user)
     }
 
-    /// Observes the cluster, and plans a goal without secrets.
+    /// Observes the cluster, and plans a goal without secrets. Roles and databases are not compared.
     package func observe(for goal: Goal = .manifest, asking needs: Set<ReadingNeed> = [])
         async throws(Refusal) -> Look
     {

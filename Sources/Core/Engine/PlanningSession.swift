@@ -12,6 +12,8 @@ package struct PlanningSession: Sendable {
     private let settling = Settling()
     /// For the digests of the images that a plan pulls.
     package var asksRegistries = true
+    /// Reading the roles and databases takes a login to each database, and only a plan of the manifest compares them.
+    package var readsCatalog = true
     /// Digests from an earlier observation, which are not requested again.
     var knownDigests: [NodeName: [ImageReference: Reading<String>]] = [:]
     /// Bounds the readers. A further observation that it cuts short is discarded, because the first one knows more.
@@ -108,6 +110,7 @@ package struct PlanningSession: Sendable {
     /// - Parameter questions: what else is wanted, besides what each member's Postgres says of itself.
     package func see(_ questions: Set<ReadingNeed> = []) async -> Observed {
         var questions = questions.union([.vitals]).union(goal.policy.needs)
+        if !readsCatalog { questions.remove(.catalog) }
         if goal.policy.appliesManifest, desired.spansRegions { questions.insert(.roundTrips) }
         var first = await observe(questions)
         let duration = deadline?.elapsed ?? .zero

@@ -46,6 +46,13 @@ package struct Observer: ReadingSource {
         return observed
     }
 
+    /// The servers' containers and files, and Patroni's members and configuration. It does not query PostgreSQL, so
+    /// it takes as long on a large or overloaded cluster as on an idle one.
+    package func locate() async -> Observed {
+        await refresh(
+            Observed(), Set(desired.nodes.map { .node($0.name) } + [.patroni, .configuration]))
+    }
+
     /// `observed` with `parts` read afresh and the rest as it was.
     ///
     /// Members are found by the containers in `observed.nodes`: after a container was created or

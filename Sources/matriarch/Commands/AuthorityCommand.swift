@@ -43,9 +43,7 @@ extension ManifestOptions {
     func caCertificate(of desired: Desired, declaredBy secrets: Secrets? = nil) async throws
         -> String
     {
-        let look = try await ReadingSession.using(desired) {
-            try await $0.look(at: desired, withCosts: false)
-        }
+        let look = try await ReadingSession.using(desired) { try await $0.locate(desired) }
         let text: String
         do throws(Authority.Problem) {
             text = try look.observed.authorities(with: try Authority(of: desired, secrets))

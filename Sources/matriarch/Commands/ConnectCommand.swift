@@ -102,9 +102,7 @@ struct ConnectCommand: AsyncParsableCommand {
         guard let secret = desired.scrapeSecret else {
             throw Failure("the manifest has no monitoring block; see docs/operate/metrics.md")
         }
-        let look = try await ReadingSession.using(desired) {
-            try await $0.look(at: desired, withCosts: false)
-        }
+        let look = try await ReadingSession.using(desired) { try await $0.locate(desired) }
         if let node = look.unseen.first {
             throw Failure(
                 "\(node) could not be read, so its targets are unknown; run matriarch status")

@@ -127,7 +127,7 @@ private struct Conversation: Sendable {
         let status: ExitStatus
         do {
             status = try await ActingSession.using(desired) { session in
-                try await choose(session.reading.look(at: desired)).hold(session, command, desired)
+                try await choose(session.reading.locate(desired)).hold(session, command, desired)
             }
         } catch let lost as NoAnswer {
             throw Failure(lost.text)

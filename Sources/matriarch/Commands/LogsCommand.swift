@@ -62,7 +62,7 @@ struct LogsCommand: AsyncParsableCommand {
     }
 
     private func show(_ desired: Desired, _ session: ReadingSession) async throws {
-        let look = try await session.look(at: desired)
+        let look = try await session.locate(desired)
         let begin = since.map { Moment.before($0.duration) }
         let sources = try look.logs(of: what, since: begin)
         Console.complain(

@@ -66,7 +66,7 @@ struct SecretsCommand: AsyncParsableCommand {
     }
 
     private static func secretsOnServers(of desired: Desired) async throws -> RecoveredSecrets {
-        let look = try await ReadingSession.using(desired) { try await $0.look(at: desired) }
+        let look = try await ReadingSession.using(desired) { try await $0.locate(desired) }
         do throws(BlueprintError) {
             return try RecoveredSecrets(desired, in: look.observed)
         } catch {
