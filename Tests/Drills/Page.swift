@@ -32,7 +32,7 @@ final class Page {
             at: Self.folder, withIntermediateDirectories: true)
     }
 
-    /// The commands between `heading`, such as `### clock-skew`, and the next heading.
+    /// The commands between `heading`, such as `## clock-skew`, and the next heading.
     func commands(under heading: String) throws -> [String] {
         let start = try #require(text.firstRange(of: "\n\(heading)\n"), "no heading \(heading)")
         return Self.commands(in: text[start.upperBound...].components(separatedBy: "\n#")[0])

@@ -50,7 +50,7 @@ extension LabTests {
                 done; wait'
                 """)
             try see("connections-exhausted", on: page, within: 60)
-            let commands = try page.commands(under: "### connections-exhausted")
+            let commands = try page.commands(under: "## connections-exhausted")
             try #require(commands.count == 2)
             #expect(try page.type(commands[0]).contains("app"))
             try page.type(commands[1])
@@ -68,7 +68,7 @@ extension LabTests {
             try Lab.lab("fault", "full-disk", node)
             defer { _ = try? Lab.lab("fault", "free-disk", node) }
             try see("disk-space-low", on: page, within: 60)
-            let queries = try page.commands(under: "### disk-space-low").filter { !Page.acts($0) }
+            let queries = try page.commands(under: "## disk-space-low").filter { !Page.acts($0) }
             try #require(queries.count == 2)
             for command in queries {
                 try page.type(command, ["postgres-1": leader])
