@@ -120,6 +120,15 @@ class PreparedSchemaTests(OwnedDatabase):
             self.add_pooler()
             self.assert_lookup_is_ours()
 
+    def test_the_check_does_not_read_all_functions_for_each_role(self):
+        """With 1,000 roles it took longer than the pooler's login may, so a healthy cluster was reported as down."""
+        self.add_pooler()
+        query = SQL.with_name("pooler-check.sql").read_text(encoding="utf-8")
+        scans = self.server.sql(
+            "shop", "begin", "do $$ begin for n in 1..300 loop execute 'create role many_' || n; end loop; end $$",
+            "analyze pg_authid", query, "select pg_stat_get_xact_numscans('pg_proc'::regclass)", "rollback")
+        self.assertLess(int(scans.splitlines()[-1]), 5)
+
     def test_a_removed_pooler_leaves_nothing_and_can_be_added_again(self):
         self.add_pooler()
         for _ in range(2):

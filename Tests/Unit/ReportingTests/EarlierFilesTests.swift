@@ -113,11 +113,12 @@ struct EarlierFilesTests {
     /// The steps that this version plans for a cluster that a release left. CHANGELOG.md explains each.
     private static let upgradeSteps: [String: [StepID]] = [
         // The backup scripts are replaced, Patroni gets the failover defaults, HAProxy gets faster keepalives, and the
-        // members get the fence. postgres-meta is isolated, and the pooler changes to session mode.
+        // members get the fence. postgres-meta is isolated, and the pooler changes to session mode. Its password lookup
+        // is prepared again.
         "cd3f5436": [
             "reconnect:gateway@node-1", "reconnect:haproxy@node-1", "reconnect:studio@node-1",
             "reconnect:meta@node-1", "write:node-1", "write:node-2", "write:node-3",
-            "check-parameters", "configure", "reload:haproxy@node-1",
+            "check-parameters", "configure", "database:crm", "reload:haproxy@node-1",
             "reload:haproxy@node-2", "reload:haproxy@node-3", "reload:pooler@node-1",
             "reload:pooler@node-2", "recreate:postgres-2",
             "recreate:postgres-3", "checkpoint:postgres-1", "switchover:postgres-2",

@@ -18,16 +18,16 @@ ALTER ROLE matriarch_pooler LOGIN;
 SELECT 'DROP ROUTINE IF EXISTS matriarch_pooler.user_lookup(text) CASCADE',
 'REVOKE ALL ON SCHEMA matriarch_pooler FROM matriarch_pooler CASCADE',
 format('ALTER SCHEMA matriarch_pooler RENAME TO %I', 'untrusted_pooler_' || txid_current())
-WHERE EXISTS (SELECT FROM pg_namespace n, pg_roles r
-WHERE n.nspname = 'matriarch_pooler' AND NOT r.rolsuper
-AND r.oid IN (SELECT n.nspowner
+WHERE EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = 'matriarch_pooler'
+AND NOT ARRAY(SELECT oid FROM pg_roles WHERE rolsuper)
+@> ARRAY(SELECT n.nspowner
 UNION ALL SELECT proowner FROM pg_proc WHERE pronamespace = n.oid
 UNION ALL SELECT relowner FROM pg_class WHERE relnamespace = n.oid))
 \gexec
 CREATE SCHEMA IF NOT EXISTS matriarch_pooler;
-DO 'BEGIN IF EXISTS (SELECT FROM pg_namespace n, pg_roles r
-WHERE n.nspname = ''matriarch_pooler'' AND NOT r.rolsuper
-AND r.oid IN (SELECT n.nspowner
+DO 'BEGIN IF EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = ''matriarch_pooler''
+AND NOT ARRAY(SELECT oid FROM pg_roles WHERE rolsuper)
+@> ARRAY(SELECT n.nspowner
 UNION ALL SELECT proowner FROM pg_proc WHERE pronamespace = n.oid
 UNION ALL SELECT relowner FROM pg_class WHERE relnamespace = n.oid))
 THEN RAISE USING MESSAGE = ''a role that is not a superuser owns the schema matriarch_pooler or an object in it, so Matriarch does not use the schema. Rename it and try again''; END IF; END';

@@ -12,9 +12,9 @@ SET statement_timeout = '60s';
 CREATE SCHEMA IF NOT EXISTS matriarch;
 CREATE TABLE IF NOT EXISTS matriarch.declared (kind text, name text, items text[] NOT NULL,
   mark text, verifier text, PRIMARY KEY (kind, name));
-DO 'BEGIN IF EXISTS (SELECT FROM pg_namespace n, pg_roles r
-WHERE n.nspname = ''matriarch'' AND NOT r.rolsuper
-AND r.oid IN (SELECT n.nspowner
+DO 'BEGIN IF EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = ''matriarch''
+AND NOT ARRAY(SELECT oid FROM pg_roles WHERE rolsuper)
+@> ARRAY(SELECT n.nspowner
 UNION ALL SELECT proowner FROM pg_proc WHERE pronamespace = n.oid
 UNION ALL SELECT relowner FROM pg_class WHERE relnamespace = n.oid))
 THEN RAISE USING MESSAGE = ''a role that is not a superuser owns the schema matriarch or an object in it, so Matriarch does not use the schema. Rename it and try again''; END IF; END';

@@ -1,7 +1,7 @@
 DO $$ BEGIN
-IF EXISTS (SELECT FROM pg_namespace n, pg_roles r
-WHERE n.nspname = 'matriarch' AND NOT r.rolsuper
-AND r.oid IN (SELECT n.nspowner
+IF EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = 'matriarch'
+AND NOT ARRAY(SELECT oid FROM pg_roles WHERE rolsuper)
+@> ARRAY(SELECT n.nspowner
 UNION ALL SELECT proowner FROM pg_proc WHERE pronamespace = n.oid
 UNION ALL SELECT relowner FROM pg_class WHERE relnamespace = n.oid))
 OR EXISTS (SELECT FROM pg_namespace s LEFT JOIN pg_class t

@@ -19,17 +19,18 @@ enum SuperuserSQL {
             UNION ALL SELECT proowner FROM pg_proc WHERE pronamespace = n.oid
             UNION ALL SELECT relowner FROM pg_class WHERE relnamespace = n.oid
             """
+        // As a join with pg_roles, this would read all of pg_proc once for each role.
         return """
-            EXISTS (SELECT FROM pg_namespace n, pg_roles r
-            WHERE n.nspname = \(DatabaseText.literal(schema)) AND NOT r.rolsuper
-            AND r.oid IN (SELECT n.nspowner\(withContents ? contents : "")))
+            EXISTS (SELECT FROM pg_namespace n WHERE n.nspname = \(DatabaseText.literal(schema))
+            AND NOT ARRAY(SELECT oid FROM pg_roles WHERE rolsuper)
+            @> ARRAY(SELECT n.nspowner\(withContents ? contents : "")))
             """
     }
 
     /// A statement that fails if the schema is untrusted. It belongs after `CREATE … IF NOT EXISTS`, because somebody
     /// else can create the object between an earlier check and that statement.
     ///
-    /// The message is part of SQL that servers record and that saved plans fingerprint, so it must not be reworded.
+    /// Servers record this SQL, so a change to it gives every cluster with a pooler one more step.
     static func requireTrusted(schema: String, withContents: Bool = true) -> String {
         fail(
             if: isUntrusted(schema: schema, withContents: withContents),
