@@ -117,14 +117,38 @@ extension Observer {
         return await read(requests, batches).merging(failures) { answer, _ in answer }
     }
 
+    /// Asks the components again whose answers may have suffered from the load of the other readings. The first
+    /// answer stays if there is no second one.
+    func askComponentsAgain(_ observed: inout Observed) async {
+        guard observed.leader != nil else { return }
+        var questions: [ContainerAddress: Question<JSONValue>] = [:]
+        for component in desired.components.withContainers {
+            for address in component.addresses {
+                guard let container = observed.container(address),
+                    let answer = observed.components[address.service]?[address.node]?.value
+                else { continue }
+                questions[address] = component.secondQuestion(after: answer)?
+                    .question(in: [container.id], on: address.node)
+            }
+        }
+        for (address, reading) in await nodes.ask(questions) where reading.value != nil {
+            observed.components[address.service]?[address.node] = reading
+        }
+    }
+
     // MARK: - PostgreSQL
 
-    private func scope(of parts: Set<ReadingNeed>) -> PostgresActivity.Scope {
-        PostgresActivity.Scope(
+    /// Only an observation that has the catalog also tries a login to each declared database.
+    private func scope(of parts: Set<ReadingNeed>, hasCatalog: Bool = false)
+        -> PostgresActivity.Scope
+    {
+        let databases =
+            hasCatalog || parts.contains(.catalog) ? desired.postgres.catalog.databases : [:]
+        return PostgresActivity.Scope(
             withSize: parts.contains(.activity), withExtensions: parts.contains(.extensions),
             parameters: parts.contains(.anyEdit) ? nil : desired.postgres.parameterNames,
             roles: desired.loginRoles, database: desired.postgres.database,
-            otherDatabases: desired.postgres.catalog.databases.keys.sorted(),
+            otherDatabases: databases.keys.sorted(),
             replicationRole: desired.postgres.replicationUser)
     }
 
@@ -156,7 +180,7 @@ extension Observer {
                 let isWanted = areAllWanted || wanted.contains(name)
                 guard isWanted || isCloning && observed.members[name]?.value?.serves == true
                 else { continue }
-                var scope = scope(of: parts)
+                var scope = scope(of: parts, hasCatalog: observed.catalog.isObserved)
                 scope.withSize = scope.withSize || parts.contains(.activityOf(name))
                 requests[name] = InspectionRequest(
                     inspection: PostgresActivity.inspection(scope), containers: [container.id],

@@ -142,6 +142,7 @@ package struct Observer: ReadingSource {
         for (address, reading) in await told {
             result.components[address.service, default: [:]][address.node] = reading
         }
+        if observed.nodes.isEmpty { await askComponentsAgain(&result) }
         result.components.merge(await sites) { $1 }
         result.digests = await digests ?? result.digests
         result.lastApply = await lastApply

@@ -160,6 +160,8 @@ package protocol Component: DeclaredPart {
     func upstream(from node: NodeName, in desired: Desired) -> Upstream?
     /// Whether its declared configuration serves clients at other ports than the file on this server does.
     func reassignsPorts(on node: NodeName, _ situation: Situation) -> Bool
+    /// A more patient form of its `question`, if this answer may only mean that the servers were busy.
+    func secondQuestion(after answer: JSONValue) -> Inspection<JSONValue>?
     /// Whether the database refuses one of its `roles`.
     func isRefused(_ answer: JSONValue) -> Bool
     /// For status: what clients get through it, by its answer.
@@ -187,6 +189,7 @@ extension Component {
     package func pool(from node: NodeName, _ nodes: [NodeName: Node]) -> Endpoint? { nil }
     package func upstream(from node: NodeName, in desired: Desired) -> Upstream? { nil }
     package func reassignsPorts(on node: NodeName, _ situation: Situation) -> Bool { false }
+    package func secondQuestion(after answer: JSONValue) -> Inspection<JSONValue>? { nil }
     package func isRefused(_ answer: JSONValue) -> Bool { false }
     package static func words(_ answer: JSONValue) -> String? { nil }
     package static func leaders(_ answer: JSONValue) -> [MemberName]? { nil }

@@ -164,28 +164,37 @@ extension Observed {
 }
 
 extension Pooler {
-    package var question: ComponentQuestion? {
-        .inspection(
-            Inspection(
-                "pooler", at: .service(Self.service), within: .seconds(15),
-                statusProgram(query: Self.lookupCheck)
-            ) { output, _ in try PoolerAnswer(output).json })
+    /// Without a leader, the login always waits for its whole limit, and a repair waits for the observation.
+    package var question: ComponentQuestion? { .inspection(login(within: loginSeconds)) }
+
+    package func secondQuestion(after answer: JSONValue) -> Inspection<JSONValue>? {
+        PoolerAnswer(answer)?.loginFailure?.hasPrefix(PoolerAnswer.timeout) == true
+            ? login(within: loginSeconds + 4) : nil
+    }
+
+    /// A first login needs two server connections, of eight round trips each.
+    private var loginSeconds: Int { spansRegions ? 5 : 2 }
+
+    private func login(within seconds: Int) -> Inspection<JSONValue> {
+        Inspection(
+            "pooler", at: .service(Self.service), within: .seconds(seconds + 13),
+            statusProgram(query: Self.lookupCheck, seconds: seconds)
+        ) { output, _ in try PoolerAnswer(output).json }
     }
 
     /// Reads the pools at the end of a window. It tries no login, which would wait in a full pool.
     func queues(after seconds: Int) -> Inspection<PoolerAnswer> {
         Inspection(
             "pooler", at: .service(Self.service), within: .seconds(seconds + 8),
-            (seconds > 0 ? "sleep \(seconds)\n" : "") + statusProgram(query: "")
+            (seconds > 0 ? "sleep \(seconds)\n" : "") + statusProgram(query: "", seconds: 0)
         ) { output, _ in try PoolerAnswer(output) }
     }
 
-    private func statusProgram(query: String) -> String {
+    private func statusProgram(query: String, seconds: Int) -> String {
         Self.status.text(with: [
             "sockets": PoolerText.scratch, "settings": "\(PoolerText.folder)/write.ini",
             "write_port": writePort, "read_port": readPort, "role": Self.role, "query": query,
-            // A first login needs two server connections, of eight round trips each.
-            "seconds": spansRegions ? 5 : 2,
+            "seconds": seconds,
         ])
     }
 
