@@ -295,8 +295,10 @@ import Testing
         #expect(activity.uptime.map { $0 < 300 } == true && activity.reign == nil)
         withExtendedLifetime([listener, busy]) {}
         // A database that was left out counted as one without such tables.
-        _ = try server.session("setup", "create database U&\"two\\000alines\"; select 1;")
-            .firstOutput()
+        _ = try server.session(
+            "setup", "create database U&\"two\\000alines\" template crm; select 1;"
+        )
+        .firstOutput()
         try until("the database is reported") { try server.activity().hasUnlistedTables == true }
     }
 }

@@ -40,6 +40,7 @@ extension PostgresActivity {
                     "uri": "postgresql:///" + name.percentEncoded(keeping: "_"),
                 ])
             }.joined(),
+            "in_all_databases": scope.withExtensions,
             "database_sql": entersDatabases
                 ? queriesInEachDatabase.text(with: [
                     "with_tables": scope.withSize, "with_extensions": scope.withExtensions,

@@ -5,7 +5,8 @@
 # line begins with a word that says what it is about, or with the time of a log record.
 #
 # Parameters: `programs`, the directory of PostgreSQL's versions; `activity_sql`; `database_sql` and `login_sql`, which
-# may be empty; `fence_program`.
+# may be empty; `in_all_databases`, or `false` to run `database_sql` only where there are unlogged relations;
+# `fence_program`.
 
 query() { # SECONDS [ARGUMENT…]
     seconds=$1
@@ -113,8 +114,13 @@ report_fence() {
 report_databases() {
     PGOPTIONS="$PGOPTIONS -c statement_timeout=3s"
     {
-        query 4 -d postgres -c "SELECT CASE WHEN datname !~ '[[:cntrl:]]' THEN datname END FROM pg_database
-            WHERE datallowconn AND datconnlimit <> -2 AND NOT pg_is_in_recovery() ORDER BY datname" ||
+        # Each unlogged relation has a file whose name ends in _init.
+        query 4 -d postgres -c "WITH spaces(path) AS (SELECT 'base' UNION ALL SELECT concat('pg_tblspc/', space, '/', version)
+                FROM pg_ls_dir('pg_tblspc') AS space, pg_ls_dir('pg_tblspc/' || space) AS version)
+            SELECT CASE WHEN datname !~ '[[:cntrl:]]' THEN datname END FROM pg_database
+            WHERE datallowconn AND datconnlimit <> -2 AND NOT pg_is_in_recovery() AND ($in_all_databases OR EXISTS (
+                SELECT FROM spaces, pg_ls_dir(path || '/' || oid, true, false) AS file WHERE right(file, 5) = '_init'))
+            ORDER BY datname" ||
             [ "$status" != 0 ] || echo
     } | while IFS= read -r PGDATABASE; do
         export PGDATABASE
