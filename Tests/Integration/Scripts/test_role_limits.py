@@ -65,7 +65,7 @@ class LimitTests(unittest.TestCase):
         text = program("catalog.sql") + program(
             "catalog_contents.sql", wanted='["shop"]', all_others="false", extension_usage=nothing, api_defaults=nothing,
             open_tables=nothing, rights=program("rights.sql"), named=json.dumps({"shop": named}),
-            absent_names=program("absent_names.sql"))
+            absent_names=program("absent_names.sql"), session="0", sessions="1")
         catalog, contents = map(json.loads, self.psql("postgres", text))
         return {**catalog, **contents}
 

@@ -92,7 +92,7 @@ extension ObservedCatalog {
     {
         let seconds = 55 + databases.count / 10
         let names = JSONValue.object(named.mapValues { JSONValue.strings($0.sorted()) })
-        let sql = queries.text(with: [
+        let sql = contents.text(with: [
             "wanted": JSONValue.strings(databases).canonicalText, "all_others": andAllOthers,
             "extension_usage": DatabaseText.missingExtensionUsage,
             "named": names.canonicalText,
@@ -102,7 +102,10 @@ extension ObservedCatalog {
             "rights": SQLProgram(PackageResources.rights_sql).text(),
         ])
         let text = program.text(with: [
-            "programs": Spilo.paths.programs, "sql": sql, "seconds": seconds,
+            "programs": Spilo.paths.programs, "cluster_sql": cluster, "contents_sql": sql,
+            "seconds": seconds,
+            // Each database needs its own login, and a new backend is slow to plan its first queries.
+            "sessions": min(1 + databases.count / 20, 4),
         ])
         return Inspection("catalog", at: .leader, within: .seconds(seconds + 5), text) {
             output, _ in try read(output)
@@ -110,8 +113,8 @@ extension ObservedCatalog {
     }
 
     private static let program = ServerProgram(PackageResources.catalog_sh)
-    private static let queries = SQLProgram(
-        PackageResources.catalog_sql + PackageResources.catalog_contents_sql)
+    private static let cluster = SQLProgram(PackageResources.catalog_sql).text()
+    private static let contents = SQLProgram(PackageResources.catalog_contents_sql)
 
     static func read(_ output: [UInt8]) throws(AnswerProblem) -> ObservedCatalog {
         let lines = output.split(separator: UInt8(ascii: "\n")).map { Data($0) }

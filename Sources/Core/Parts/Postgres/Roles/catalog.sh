@@ -1,14 +1,25 @@
 # shellcheck shell=sh disable=SC2154
 # Prints the cluster's roles and databases, and then the contents of some databases. Runs in the leader's container.
 #
-# Parameters: `programs`, the directory of PostgreSQL's versions; `sql`; `seconds`.
+# Parameters: `programs`, the directory of PostgreSQL's versions; `cluster_sql` and `contents_sql`; `seconds`;
+# `sessions`, the number of sessions that share the databases.
 
 # Debian's wrapper for psql takes longer than the queries.
 ! read -r version 2>/dev/null <"$PGDATA/PG_VERSION" || PATH=$programs/$version/bin:$PATH
 export PGAPPNAME=matriarch PGCONNECT_TIMEOUT=5
 export PGOPTIONS='--search_path=pg_catalog --role=none --statement_timeout=20s --jit=off'
-said=$(printf %s "$sql" | timeout "$seconds" psql -X -q -w -A -t -v ON_ERROR_STOP=1 -U postgres -d postgres)
-status=$?
-# After the first line, a failure leaves only the contents of the remaining databases unknown.
-[ -n "$said" ] || exit $status
-printf '%s\n' "$said"
+
+# After the first line, a failure leaves only the contents of the session's remaining databases unknown.
+report() { # SESSION
+    [ "$1" = 0 ] || cluster_sql=
+    said=$(printf %s "$cluster_sql$contents_sql" | timeout "$seconds" psql -X -q -w -A -t -v ON_ERROR_STOP=1 -U postgres -d postgres \
+        -v session="$1" -v sessions="$sessions") || [ -n "$said" ] || return
+    [ -z "$said" ] || printf '%s\n' "$said"
+}
+
+# The sessions run concurrently, and their output follows that of session 0.
+report_up_to() { # SESSION
+    if [ "$1" = 0 ]; then report 0; else report "$1" | { report_up_to $(($1 - 1)) </dev/null && cat; }; fi
+}
+
+report_up_to $((sessions - 1))

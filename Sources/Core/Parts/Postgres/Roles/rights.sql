@@ -85,12 +85,14 @@ WHERE is_limited AND grantee = groups.oid AND defaclobjtype IN ('n', 'r', 'S')
 UNION ALL
 -- What an extension made has got the defaults, too. A table also keeps its privileges when it is renamed or moved.
 SELECT DISTINCT format('REVOKE ALL ON %s FROM %s', pg_class.oid::regclass, name)
-FROM groups, pg_class, (SELECT oid, relacl, false FROM pg_class
-    UNION ALL SELECT attrelid, attacl, true FROM pg_attribute WHERE attacl IS NOT NULL AND NOT attisdropped
-  ) AS lists(relation, acl, is_of_column), aclexplode(acl) AS item
-WHERE (relation, grantee, grantor) = (pg_class.oid, groups.oid, relowner) AND relpersistence <> 't'
-  AND (is_limited OR NOT is_of_column)
-  AND NOT EXISTS (SELECT FROM covered_tables AS covered WHERE (covered.grantee, covered.oid) = (item.grantee, relation))
+FROM groups JOIN (SELECT refobjid, objid FROM pg_shdepend JOIN pg_database ON pg_database.oid = dbid
+    WHERE (datname, classid, refclassid) = (current_database(), 'pg_class'::regclass, 'pg_authid'::regclass)
+      AND refobjid IN (SELECT oid FROM groups)
+    EXCEPT SELECT grantee, oid FROM covered_tables) AS uncovered ON refobjid = groups.oid
+  JOIN pg_class ON pg_class.oid = objid, LATERAL (SELECT relacl
+    UNION ALL SELECT attacl FROM pg_attribute WHERE attrelid = objid AND is_limited AND NOT attisdropped
+  ) AS lists(acl), aclexplode(acl)
+WHERE (grantee, grantor) = (groups.oid, relowner) AND relpersistence <> 't'
   AND (SELECT nspname FROM pg_namespace WHERE oid = relnamespace) <> '_timescaledb_internal'
 UNION ALL
 SELECT DISTINCT format('REVOKE ALL ON SCHEMA %I FROM %s', nspname, name) FROM groups, pg_namespace, aclexplode(nspacl)
