@@ -122,6 +122,9 @@ package struct ClusterStatus: Sendable {
         }
         acts += causes.filter { isBlocked || !$0.isSeenTo }.compactMap(\.remedy)
         if acts.isEmpty, !plan.alarms.isEmpty { acts = ["for details, run: matriarch plan"] }
+        if acts.isEmpty, !uncompared.isEmpty {
+            acts = ["to compare \(uncompared.abridged) with the manifest, run: matriarch plan"]
+        }
         var seen: Set<String> = []
         return Array(acts.filter { seen.insert($0).inserted }.prefix(4))
     }
@@ -131,8 +134,13 @@ package struct ClusterStatus: Sendable {
         max(plan.steps.count + plan.notInForce.count, plan.hasDrift ? 1 : 0)
     }
 
-    /// What could not be looked at may have changed.
-    var isSeen: Bool { plan.health != .unknown }
+    /// `nil` if it is unknown whether the cluster has drift, because a reading has failed.
+    var knownStepsToDeclared: Int64? {
+        plan.health == .unknown || stepsToDeclared == 0 && !uncompared.isEmpty
+            ? nil : Int64(stepsToDeclared)
+    }
+
+    private var uncompared: [String] { plan.notCompared.filter(\.hasFailed).map(\.object) }
 
     /// Ends with 0 only then: what needs attention soon wakes nobody.
     package var isHealthy: Bool { plan.health == .healthy && verdict.level != .critical }

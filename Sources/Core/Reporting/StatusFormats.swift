@@ -17,7 +17,7 @@ extension ClusterStatus {
             "leader": leader.map { .string($0.rawValue) },
             "leads_since_seconds": timeAsLeader.map { .int($0.components.seconds) },
             "problems": .strings(plan.alarms.map(\.text.safeForTerminal)),
-            "steps_to_declared": isSeen ? .int(Int64(stepsToDeclared)) : nil,
+            "steps_to_declared": knownStepsToDeclared.map(JSONValue.int),
             "members": .array(members.map(\.json)),
         ]
         let uses = servers.map { node, use -> (String, JSONValue) in

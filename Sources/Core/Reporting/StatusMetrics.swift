@@ -76,7 +76,7 @@ extension ClusterStatus {
             one($0.observed.recentMoves.map { Int64($0) })
         },
         Family("steps_to_declared", "Number of steps needed to match the manifest (drift).") {
-            $0.isSeen ? one(Int64($0.stepsToDeclared)) : []
+            one($0.knownStepsToDeclared)
         },
     ]
 
