@@ -12,10 +12,8 @@ package struct Redactor: Sendable {
     private static let mark = Array("…".utf8)
 
     private let forms: [[UInt8]]
-    /// Those that begin with a byte.
-    private let formsByStart: [[Int]]
-    /// Whether one begins with these two bytes.
-    private let starts: [Bool]
+    /// The forms by their first four bytes, which is the least that a text has of one.
+    private let formsByStart: [UInt32: [[UInt8]]]
     /// Each four bytes that one has in it: what a cut left begins with some.
     private let pieces: Pieces
 
@@ -23,13 +21,7 @@ package struct Redactor: Sendable {
         let values = secrets.values.values.map { $0.reveal() }
         let parts = values.flatMap(SecretParts.of)
         forms = Set((values + parts).flatMap(Self.forms)).filter { $0.count >= Self.shortest }
-        var (byStart, starts) = ([[Int]](repeating: [], count: 256), [Bool]())
-        if !forms.isEmpty { starts = [Bool](repeating: false, count: 1 << 16) }
-        for (index, form) in forms.enumerated() {
-            byStart[Int(form[0])].append(index)
-            starts[Int(form[0]) << 8 | Int(form[1])] = true
-        }
-        (formsByStart, self.starts) = (byStart, starts)
+        formsByStart = Dictionary(grouping: forms) { $0.piece(at: 0) }
         pieces = Pieces(of: forms)
     }
 
@@ -101,15 +93,16 @@ package struct Redactor: Sendable {
 
     /// Of the longest secret, or part of one beside a cut, that begins there; 0 where none does.
     private func secretLength(at position: Int, of bytes: [UInt8]) -> Int {
-        guard position + 1 < bytes.count else { return 0 }
+        guard position + Self.shortestPart <= bytes.count else { return 0 }
         var longest = 0
-        if starts[Int(bytes[position]) << 8 | Int(bytes[position + 1])] {
-            for index in formsByStart[Int(bytes[position])] where forms[index].count > longest {
-                let length = Self.common(forms[index], from: 0, bytes, from: position)
+        let start = bytes.piece(at: position)
+        if pieces.mayHave(start) {
+            for form in formsByStart[start] ?? [] where form.count > longest {
+                let length = Self.common(form, from: 0, bytes, from: position)
                 let isCut =
                     length >= Self.shortestPart
                     && bytes[(position + length)...].starts(with: Self.mark)
-                if length == forms[index].count || isCut { longest = max(longest, length) }
+                if length == form.count || isCut { longest = max(longest, length) }
             }
         }
         guard bytes[position] != Self.mark[0], position >= Self.mark.count,
@@ -181,6 +174,7 @@ private struct Pieces {
 
 extension [UInt8] {
     fileprivate func piece(at index: Int) -> UInt32 {
-        self[index..<index + 4].reduce(0) { $0 << 8 | UInt32($1) }
+        UInt32(self[index]) << 24 | UInt32(self[index + 1]) << 16 | UInt32(self[index + 2]) << 8
+            | UInt32(self[index + 3])
     }
 }
