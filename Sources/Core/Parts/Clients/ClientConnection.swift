@@ -147,7 +147,7 @@ package struct ClientConnection: Sendable {
             throw UnknownName(
                 text: logins.isEmpty
                     ? "the manifest declares no role that can log in. Add one as described in"
-                        + " docs/setup/connect.md, or name an existing role with --role"
+                        + " docs/setup/applications.md, or name an existing role with --role"
                     : "several roles can log in (\(logins.abridged)); choose one with --role")
         }
         return only

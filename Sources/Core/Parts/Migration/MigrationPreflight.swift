@@ -32,7 +32,7 @@ struct MigrationPreflight {
             block(
                 .migrationSource, seen: "wal_level is \(source.walLevel)", expected: "logical",
                 remedy:
-                    "Set wal_level = logical (docs/setup/migrate.md names the setting of each managed service), and restart the source."
+                    "Set wal_level = logical (docs/setup/managed-services.md names each provider's setting), and restart the source."
             )
         }
         if source.freeSlots < 3 {
