@@ -79,7 +79,7 @@ CHANGING = [
     ("switchover --yes", "`patronictl switchover`", on_leader("patronictl switchover --force --candidate REPLICA")),
     ("restart REPLICA --yes", "`patronictl restart`", on_leader("patronictl restart --force shop REPLICA")),
     ("rebuild REPLICA --yes", "`patronictl reinit`", on_leader("patronictl reinit --force --wait shop REPLICA")),
-    ("maintain node-3 --yes --accept outage",), ("maintain node-3 --done --yes",),
+    ("maintain node-3 --yes",), ("maintain node-3 --done --yes",),
     ("backup create", "`wal-g backup-push`", wal_g(PUSH.replace("/alone", "-alone"))),
     ("backup verify",),
     ("backup dump -o shop.dump", "`pg_dump` over ssh", on_leader(f"{PROGRAMS}/pg_dump -Fc shop") + " > manual.dump"),

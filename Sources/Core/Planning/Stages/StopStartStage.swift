@@ -134,14 +134,18 @@ struct StopStartStage: Stage {
         return [.clusterSettled, .othersElsewhereStreaming(node, maxLag: situation.maxLag)]
     }
 
-    /// Whoever uses it has nowhere else to go.
+    /// Applications that use it have nowhere else to go. They do not use components such as Prometheus.
     private func isLastOfItsKind(
         _ place: ContainerAddress, _ layer: Layer, _ takedown: TakedownReason
     ) -> Bool {
         guard case .serverRests(let node) = takedown, [.component, .service].contains(layer) else {
             return false
         }
-        return !running.contains { $0.service == place.service && $0.node != node }
+        let component = situation.desired.components.withContainers.first {
+            $0.service == place.service
+        }
+        return component.map { type(of: $0).isWayIn } != false
+            && !running.contains { $0.service == place.service && $0.node != node }
     }
 
     // MARK: - What there is

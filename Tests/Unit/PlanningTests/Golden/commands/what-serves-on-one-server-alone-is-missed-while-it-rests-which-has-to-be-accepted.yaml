@@ -30,3 +30,13 @@ plan: |
   [2] -> #3 stop:postgres-2@node-2, replicaRestart, node-2 is being stopped for maintenance
   [3] -> #4 mark:node-2, apply skips node-2 until its maintenance ends
   impact: service interruption: haproxy on node-2 is unavailable until it has started again
+---
+# No application uses Prometheus, but its stop needed --accept outage.
+applied:
+  secrets: { monitoring: { env: C } }
+  monitoring: { password: { secret: monitoring }, prometheus: { image: "prom/prometheus:v3.5.0", node: node-3 } }
+command: maintain node-3
+only: [prometheus]
+plan: |
+  [] -> #1 stop:prometheus@node-3, node-3 is being stopped for maintenance
+  impact: service interruption: prometheus on node-3 is unavailable until it has started again
