@@ -118,13 +118,24 @@ extension Observer {
     }
 
     /// Asks the components again whose answers may have suffered from the load of the other readings. The first
-    /// answer stays if there is no second one.
+    /// answer stays if there is no second one. A failure of the leader or of the component's upstream explains the
+    /// answer, and its repair must not wait.
     func askComponentsAgain(_ observed: inout Observed) async {
-        guard observed.leader != nil else { return }
+        guard let leader = observed.leader, observed.activity?[leader]?.value?.isKnown == true
+        else { return }
+        func works(_ address: ContainerAddress) -> Bool {
+            guard let answer = observed.components[address.service]?[address.node]?.value else {
+                return false
+            }
+            return desired.components.declared(address.service)?.trouble(answer, on: address.node)
+                == nil
+        }
         var questions: [ContainerAddress: Question<JSONValue>] = [:]
         for component in desired.components.withContainers {
             for address in component.addresses {
                 guard let container = observed.container(address),
+                    component.upstream(from: address.node, in: desired).map({ works($0.address) })
+                        != false,
                     let answer = observed.components[address.service]?[address.node]?.value
                 else { continue }
                 questions[address] = component.secondQuestion(after: answer)?
