@@ -104,8 +104,9 @@ extension ObservedCatalog {
         let text = program.text(with: [
             "programs": Spilo.paths.programs, "cluster_sql": cluster, "contents_sql": sql,
             "seconds": seconds,
-            // Each database needs its own login, and a new backend is slow to plan its first queries.
-            "sessions": min(1 + databases.count / 20, 4),
+            // Each database needs its own login, and a new backend is slow to plan its first queries. More
+            // sessions would compete with the other readings for the connections that are reserved for superusers.
+            "sessions": databases.count < 20 ? 1 : 2,
         ])
         return Inspection("catalog", at: .leader, within: .seconds(seconds + 5), text) {
             output, _ in try read(output)

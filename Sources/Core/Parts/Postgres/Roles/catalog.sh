@@ -13,8 +13,10 @@ export PGOPTIONS='--search_path=pg_catalog --role=none --statement_timeout=20s -
 report() { # SESSION
     [ "$1" = 0 ] || cluster_sql=
     said=$(printf %s "$cluster_sql$contents_sql" | timeout "$seconds" psql -X -q -w -A -t -v ON_ERROR_STOP=1 -U postgres -d postgres \
-        -v session="$1" -v sessions="$sessions") || [ -n "$said" ] || return
-    [ -z "$said" ] || printf '%s\n' "$said"
+        -v session="$1" -v sessions="$sessions")
+    status=$?
+    [ -n "$said" ] || return $status
+    printf '%s\n' "$said"
 }
 
 # The sessions run concurrently, and their output follows that of session 0.
