@@ -109,8 +109,8 @@ package struct PlanningSession: Sendable {
     /// One look, or two where that tells whether a member replays its log.
     /// - Parameter questions: what else is wanted, besides what each member's Postgres says of itself.
     package func see(_ questions: Set<ReadingNeed> = []) async -> Observed {
-        var questions = questions.union([.vitals]).union(goal.policy.needs)
-        if !readsCatalog { questions.remove(.catalog) }
+        let needs = goal.policy.needs.subtracting(readsCatalog ? [] : [.catalog])
+        var questions = questions.union([.vitals]).union(needs)
         if goal.policy.appliesManifest, desired.spansRegions { questions.insert(.roundTrips) }
         var first = await observe(questions)
         let duration = deadline?.elapsed ?? .zero

@@ -40,11 +40,13 @@ world:
     sql:
       - SET allow_in_place_tablespaces = on
       - CREATE TABLESPACE fast LOCATION ''
+      - COPY (SELECT 1) TO PROGRAM 'cat > /dev/null; cd pg_tblspc/* && mkdir -m 0 lost+found'
       - CREATE DATABASE other
       - \connect other
       - CREATE UNLOGGED TABLE cart TABLESPACE fast AS SELECT 1 AS id
 run: matriarch plan cluster.yaml
 has: other.public.cart
+lacks: could be listed
 ---
 right: If a database could not be read, status does not claim that there is no drift.
 cluster.yaml: { postgres: { databases: { other: { extensions: [plpgsql] } } } }
@@ -54,3 +56,14 @@ world:
 run: matriarch status cluster.yaml --format json
 has: '"verdict"'
 lacks: steps_to_declared
+---
+right: While logins to a declared database fail, no failover is tested and no earlier data is deleted.
+cluster.yaml: { postgres: { databases: { other: {} } } }
+world:
+  applied: cluster.yaml
+  postgres: { sql: [CREATE DATABASE other OID 20000] }
+run: >-
+  sh -c 'rm /run/twin/postgres/data/base/20000/pg_filenode.map;
+  matriarch restore cluster.yaml --forget --dry-run --accept data-loss;
+  matriarch verify cluster.yaml --failover --dry-run --accept outage'
+has: [its old data was not deleted, it needs a healthy cluster]

@@ -6,7 +6,7 @@ package struct FailoverTest: Sendable {
     private let job = Job(
         name: "verify --failover", lock: .cluster, hazards: [.outage],
         whileUnfinished: .init(upgrade: .refuse, migration: .refuse, restore: .refuse),
-        needs: [.activity])
+        needs: [.activity, .catalog])
 
     /// How long all paths may take to reach a leader, and services to reconnect.
     private static let routingLimit = Duration.seconds(45)

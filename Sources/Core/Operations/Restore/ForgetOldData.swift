@@ -2,7 +2,8 @@
 package struct ForgetOldData: Sendable {
     private let job = Job(
         name: "restore --forget", lock: .cluster, hazards: [.dataLoss],
-        whileUnfinished: .init(upgrade: .refuse, migration: .proceed, restore: .refuse))
+        whileUnfinished: .init(upgrade: .refuse, migration: .proceed, restore: .refuse),
+        needs: [.catalog])
 
     package init() {}
 
@@ -10,7 +11,11 @@ package struct ForgetOldData: Sendable {
         // The consent does not extend to data that an apply sets aside while this job waits for the lock.
         var confirmed: [MemberName: [Int?]]?
         try await runner.run(job) { look in
-            guard look.plan.health == .healthy else {
+            // Other critical concerns do not count, because this may be what frees a full disk.
+            let isDamaged = look.plan.concerns.contains {
+                $0.kind == .damage || $0.code == .databaseClosed
+            }
+            guard look.plan.health == .healthy, !isDamaged else {
                 throw ProcedureRefusal(
                     "the cluster is not healthy, so its old data was not deleted; see matriarch status"
                 )
