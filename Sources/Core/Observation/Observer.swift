@@ -46,8 +46,8 @@ package struct Observer: ReadingSource {
         return observed
     }
 
-    /// The servers' containers and files, and Patroni's members and configuration. It does not query PostgreSQL, so
-    /// it takes as long on a large or overloaded cluster as on an idle one.
+    /// The servers' containers and files, and Patroni's members and configuration, without PostgreSQL's activity
+    /// or catalog.
     package func locate() async -> Observed {
         await refresh(
             Observed(), Set(desired.nodes.map { .node($0.name) } + [.patroni, .configuration]))

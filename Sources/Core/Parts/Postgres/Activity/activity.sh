@@ -117,7 +117,7 @@ report_databases() {
         # Each unlogged relation has a file whose name ends in _init.
         query 4 -d postgres -c "WITH spaces(path) AS (SELECT 'base' UNION ALL SELECT concat('pg_tblspc/', space, '/', version)
                 FROM pg_ls_dir('pg_tblspc') AS space, pg_ls_dir('pg_tblspc/' || space) AS version
-                WHERE starts_with(version, 'PG_${version}_'))
+                WHERE starts_with(version, concat('PG_', current_setting('server_version_num')::int / 10000, '_')))
             SELECT CASE WHEN datname !~ '[[:cntrl:]]' THEN datname END FROM pg_database
             WHERE datallowconn AND datconnlimit <> -2 AND NOT pg_is_in_recovery() AND ($in_all_databases OR EXISTS (
                 SELECT FROM spaces, pg_ls_dir(path || '/' || oid, true, false) AS file WHERE right(file, 5) = '_init'))
