@@ -12,6 +12,7 @@ from test_database import SQL, Server
 from timeouts import FACTOR
 
 ROLES = pathlib.Path(__file__).parents[3] / "Sources/Core/Parts/Postgres/Roles"
+SERVICES = ROLES.parents[1] / "Services"
 
 
 def program(name, **parameters):
@@ -63,8 +64,9 @@ class LimitTests(unittest.TestCase):
     def look(self, *named):
         nothing = "SELECT 1 WHERE false"
         text = program("catalog.sql") + program(
-            "catalog_contents.sql", wanted='["shop"]', all_others="false", extension_usage=nothing, api_defaults=nothing,
-            open_tables=nothing, rights=program("rights.sql"), named=json.dumps({"shop": named}),
+            "catalog_contents.sql", wanted='["shop"]', all_others="false", extension_usage=nothing,
+            api_defaults=program(SERVICES / "api_defaults.sql"), open_tables=program(SERVICES / "open_tables.sql"),
+            rights=program("rights.sql"), named=json.dumps({"shop": named} if named else {}),
             absent_names=program("absent_names.sql"), session="0", sessions="1")
         catalog, contents = map(json.loads, self.psql("postgres", text))
         return {**catalog, **contents}
@@ -154,6 +156,13 @@ class LimitTests(unittest.TestCase):
             self.psql("postgres", program("drop_unused_group.sql", group_name=name, database="shop",
                                           session="SET role = none;\nSET lock_timeout = '10s';\n"))
             self.assertEqual(group in self.look()["roles"], is_kept, statement)
+
+    def test_open_tables_are_reported_once_the_public_role_exists(self):
+        self.assertNotIn("openTables", self.look())
+        self.server.sql("shop", "create role anon", "grant select on orders to anon",
+                        "alter default privileges in schema public grant select on tables to anon")
+        self.addCleanup(self.server.sql, "shop", "drop owned by anon", "drop role anon")
+        self.assertEqual(self.look()["openTables"]["tables"], ["public.orders"])
 
 
 if __name__ == "__main__":

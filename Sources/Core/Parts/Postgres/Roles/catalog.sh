@@ -2,7 +2,7 @@
 # Prints the cluster's roles and databases, and then the contents of some databases. Runs in the leader's container.
 #
 # Parameters: `programs`, the directory of PostgreSQL's versions; `cluster_sql` and `contents_sql`; `seconds`;
-# `sessions`, the number of sessions that share the databases.
+# `sessions`, the number of sessions that share the databases: 1 or 2.
 
 # Debian's wrapper for psql takes longer than the queries.
 ! read -r version 2>/dev/null <"$PGDATA/PG_VERSION" || PATH=$programs/$version/bin:$PATH
@@ -19,9 +19,5 @@ report() { # SESSION
     printf '%s\n' "$said"
 }
 
-# The sessions run concurrently, and their output follows that of session 0.
-report_up_to() { # SESSION
-    if [ "$1" = 0 ]; then report 0; else report "$1" | { report_up_to $(($1 - 1)) </dev/null && cat; }; fi
-}
-
-report_up_to $((sessions - 1))
+# Two sessions run concurrently, and the second one's output follows the first one's.
+if [ "$sessions" = 1 ]; then report 0; else report 1 | { report 0 </dev/null && cat; }; fi
