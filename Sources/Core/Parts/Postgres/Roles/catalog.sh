@@ -8,6 +8,8 @@
 ! read -r version 2>/dev/null <"$PGDATA/PG_VERSION" || PATH=$programs/$version/bin:$PATH
 export PGAPPNAME=matriarch PGCONNECT_TIMEOUT=5
 export PGOPTIONS='--search_path=pg_catalog --role=none --statement_timeout=20s --jit=off'
+# A login trigger would run as the superuser, and could write.
+case $version in 1[7-9] | [2-9][0-9]) PGOPTIONS="$PGOPTIONS -c event_triggers=off" ;; esac
 
 # After the first line, a failure leaves only the contents of the session's remaining databases unknown.
 report() { # SESSION
