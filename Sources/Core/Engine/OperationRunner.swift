@@ -46,7 +46,7 @@ package struct OperationRunner: Sendable {
         (self.holder, self.time, self.user) = (holder, time, user)
     }
 
-    /// Observes the cluster, and plans a goal without secrets. Roles and databases are read only for `.catalog`.
+    /// Observes the cluster, and plans a goal without secrets. Databases are entered only for `.catalog` and `.logins`.
     package func observe(for goal: Goal = .manifest, asking needs: Set<ReadingNeed> = [])
         async throws(Refusal) -> Look
     {

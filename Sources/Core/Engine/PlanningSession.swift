@@ -47,14 +47,16 @@ package struct PlanningSession: Sendable {
     package func look(
         asking questions: Set<ReadingNeed> = [], quotesLogs: Bool = false, withCosts: Bool = true
     ) async throws(Refusal) -> Look {
-        try await lookCloser(at: await see(questions), quotesLogs: quotesLogs, withCosts: withCosts)
+        try await lookCloser(
+            at: await see(questions), after: questions, quotesLogs: quotesLogs,
+            withCosts: withCosts)
     }
 
     /// What each member's Postgres says of itself came with the look. What takes long to count is asked only where
     /// the plan is about it.
     private func lookCloser(
-        at observed: Observed, quotesLogs: Bool = false, withCosts: Bool = true,
-        withExtensions: Bool = false
+        at observed: Observed, after asked: Set<ReadingNeed> = [], quotesLogs: Bool = false,
+        withCosts: Bool = true, withExtensions: Bool = false
     ) async throws(Refusal) -> Look {
         func look(at observed: Observed) throws(Refusal) -> Look {
             let quoted = observed.quotingLogs(
@@ -82,6 +84,8 @@ package struct PlanningSession: Sendable {
         guard !questions.isEmpty || !known.isEmpty else { return first }
         var closer = observed
         if !questions.isEmpty {
+            // The new activity replaces the first one, so it needs the same logins.
+            questions.formUnion(needs.union(asked).intersection([.logins]))
             let told = await readings(first.topology).refresh(observed, questions)
             guard hasTime() else { return first }
             (closer.activity, closer.digests) = (told.activity, told.digests)
@@ -92,6 +96,10 @@ package struct PlanningSession: Sendable {
             closer.digests = known.merging(closer.digests ?? [:]) { $0.merging($1) { $1 } }
         }
         return try look(at: closer)
+    }
+
+    private var needs: Set<ReadingNeed> {
+        goal.policy.needs.subtracting(readsCatalog ? [] : [.catalog, .logins])
     }
 
     /// The same way to the servers, for something else.
@@ -109,7 +117,6 @@ package struct PlanningSession: Sendable {
     /// One look, or two where that tells whether a member replays its log.
     /// - Parameter questions: what else is wanted, besides what each member's Postgres says of itself.
     package func see(_ questions: Set<ReadingNeed> = []) async -> Observed {
-        let needs = goal.policy.needs.subtracting(readsCatalog ? [] : [.catalog])
         var questions = questions.union([.vitals]).union(needs)
         if goal.policy.appliesManifest, desired.spansRegions { questions.insert(.roundTrips) }
         var first = await observe(questions)

@@ -151,7 +151,7 @@ extension Observed {
                 nodes[address.node] = fresh.components[address.service]?[address.node]
                 components[address.service] = nodes.isEmpty ? nil : nodes
             case .configuration: configuration = fresh.configuration
-            case .activity, .vitals, .extensions: activity = fresh.activity
+            case .activity, .vitals, .extensions, .logins: activity = fresh.activity
             case .activityOf(let member), .vitalsOf(let member), .leaderAccess(let member):
                 var known = activity ?? [:]
                 known[member] = fresh.activity?[member]

@@ -149,12 +149,8 @@ extension Observer {
 
     // MARK: - PostgreSQL
 
-    /// Only an observation that has the catalog also tries a login to each declared database.
-    private func scope(of parts: Set<ReadingNeed>, hasCatalog: Bool = false)
-        -> PostgresActivity.Scope
-    {
-        let databases =
-            hasCatalog || parts.contains(.catalog) ? desired.postgres.catalog.databases : [:]
+    private func scope(of parts: Set<ReadingNeed>) -> PostgresActivity.Scope {
+        let databases = parts.contains(.logins) ? desired.postgres.catalog.databases : [:]
         return PostgresActivity.Scope(
             withSize: parts.contains(.activity), withExtensions: parts.contains(.extensions),
             parameters: parts.contains(.anyEdit) ? nil : desired.postgres.parameterNames,
@@ -191,7 +187,7 @@ extension Observer {
                 let isWanted = areAllWanted || wanted.contains(name)
                 guard isWanted || isCloning && observed.members[name]?.value?.serves == true
                 else { continue }
-                var scope = scope(of: parts, hasCatalog: observed.catalog.isObserved)
+                var scope = scope(of: parts)
                 scope.withSize = scope.withSize || parts.contains(.activityOf(name))
                 requests[name] = InspectionRequest(
                     inspection: PostgresActivity.inspection(scope), containers: [container.id],

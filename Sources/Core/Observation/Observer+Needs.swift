@@ -28,7 +28,7 @@ extension Observer {
             case .configuration, .history, .terms, .applies, .node, .activity, .vitals,
                 .activityOf, .vitalsOf, .leaderAccess, .extensions, .catalog, .setup, .digest,
                 .remnants, .roundTrips, .anyEdit, .upgrade, .migration, .dataCopy, .dataPlaces,
-                .lastApply, .sites:
+                .lastApply, .sites, .logins:
                 break
             }
         }

@@ -35,7 +35,7 @@ package struct Observer: ReadingSource {
     /// - Parameter more: what else is wanted.
     package func observe(_ more: Set<ReadingNeed> = []) async -> Observed {
         var parts = more.union([.patroni, .history, .configuration, .etcd])
-        if more.contains(.anyEdit) { parts.formUnion([.activity, .extensions, .catalog]) }
+        if more.contains(.anyEdit) { parts.formUnion([.activity, .extensions, .catalog, .logins]) }
         if desired.hasOtherSite { parts.insert(.sites) }
         for node in desired.nodes { parts.insert(.node(node.name)) }
         parts.formUnion(

@@ -43,7 +43,8 @@ extension Goal {
                     upgrade: .proceed, migration: .askBeforeSwitchover, restore: .ask),
                 starts: .nothing,
                 appliesManifest: true, secrets: .all,
-                needs: [.catalog, .upgrade(isRequired: false)], leavesAlone: { _ in true })
+                needs: [.catalog, .logins, .upgrade(isRequired: false)],
+                leavesAlone: { _ in true })
         case .leader, .successor, .restarted:
             GoalPolicy(
                 whileUnfinished: .init(

@@ -70,6 +70,8 @@ package enum ReadingNeed: Hashable, Sendable {
     case extensions
     /// With `patroni`: the leader's roles and databases, where a plan has to know them.
     case catalog
+    /// With the leader's activity: a login to each declared database, and not only to the main one.
+    case logins
     /// With `patroni`: what a major upgrade depends on, if one is declared or unfinished, or if `isRequired`.
     case upgrade(isRequired: Bool)
     /// With `patroni`: both databases of a migration, as the leader sees them.

@@ -56,14 +56,3 @@ world:
 run: matriarch status cluster.yaml --format json
 has: '"verdict"'
 lacks: steps_to_declared
----
-right: While logins to a declared database fail, no failover is tested and no earlier data is deleted.
-cluster.yaml: { postgres: { databases: { other: {} } } }
-world:
-  applied: cluster.yaml
-  postgres: { sql: [CREATE DATABASE other OID 20000] }
-run: >-
-  sh -c 'rm /run/twin/postgres/data/base/20000/pg_filenode.map;
-  matriarch restore cluster.yaml --forget --dry-run --accept data-loss;
-  matriarch verify cluster.yaml --failover --dry-run --accept outage'
-has: [its old data was not deleted, it needs a healthy cluster]

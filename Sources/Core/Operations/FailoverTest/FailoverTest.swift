@@ -6,7 +6,7 @@ package struct FailoverTest: Sendable {
     private let job = Job(
         name: "verify --failover", lock: .cluster, hazards: [.outage],
         whileUnfinished: .init(upgrade: .refuse, migration: .refuse, restore: .refuse),
-        needs: [.activity, .catalog])
+        needs: [.activity, .logins])
 
     /// How long all paths may take to reach a leader, and services to reconnect.
     private static let routingLimit = Duration.seconds(45)
@@ -127,7 +127,7 @@ package struct FailoverTest: Sendable {
     {
         func say(_ text: String) { runner.user.report(.messages([text])) }
         guard await awaitWrites(on: plan.leader, plan, runner) else { return nil }
-        let current = try FailoverTestPlan(await runner.observe())
+        let current = try FailoverTestPlan(await runner.observe(asking: [.logins]))
         guard current.leader == plan.leader, plan.mayLoseCommits || !current.mayLoseCommits else {
             throw ProcedureRefusal(
                 "the leader was not touched, because the cluster has changed. Run the test again")

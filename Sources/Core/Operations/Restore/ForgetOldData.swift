@@ -3,22 +3,32 @@ package struct ForgetOldData: Sendable {
     private let job = Job(
         name: "restore --forget", lock: .cluster, hazards: [.dataLoss],
         whileUnfinished: .init(upgrade: .refuse, migration: .proceed, restore: .refuse),
-        needs: [.catalog])
+        needs: [.logins])
 
     package init() {}
+
+    /// Why the current data is not known to be usable; `nil` if it is.
+    private static func doubt(about look: Look) -> String? {
+        guard look.plan.health == .healthy else { return "the cluster is not healthy" }
+        // Other critical concerns do not count, because this may be what frees a full disk.
+        let damage = look.plan.concerns.first {
+            $0.code == .dataCorruption || $0.code == .databaseClosed
+        }
+        if let damage { return damage.text }
+        guard let activity = look.leaderStatistics.value, activity.hasUntriedLogins != true else {
+            return "the leader's databases could not be checked"
+        }
+        return nil
+    }
 
     package func run(by runner: OperationRunner) async throws {
         // The consent does not extend to data that an apply sets aside while this job waits for the lock.
         var confirmed: [MemberName: [Int?]]?
         try await runner.run(job) { look in
-            // Other critical concerns do not count, because this may be what frees a full disk.
-            let isDamaged = look.plan.concerns.contains {
-                $0.kind == .damage || $0.code == .databaseClosed
-            }
-            guard look.plan.health == .healthy, !isDamaged else {
+            if let doubt = Self.doubt(about: look) {
                 throw ProcedureRefusal(
-                    "the cluster is not healthy, so its old data was not deleted; see matriarch status"
-                )
+                    "the old data was not deleted, because \(doubt). See matriarch status, and"
+                        + " run matriarch restore --forget when that is resolved")
             }
             let lineage = look.observed.members.mapValues {
                 [$0.value?.timeline, $0.value?.majorVersion]

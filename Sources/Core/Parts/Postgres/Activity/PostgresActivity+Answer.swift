@@ -139,6 +139,7 @@ extension PostgresActivity {
         continuingError = Self.continuingError(after("error "))
         configurationError = after("invalid ").last.map(Self.configurationError)
         failedLogin = after("rejected ").first.flatMap { Self.failedLogin($0, among: databases) }
+        hasUntriedLogins = after("untried ").isEmpty ? nil : true
         loginError = after("unreachable ").first.map(Self.words)
         if archiving?.reason == nil { archiving?.reason = after("archive ").first.map(Self.words) }
         refusal = lines.lazy.compactMap(Self.refusal).first

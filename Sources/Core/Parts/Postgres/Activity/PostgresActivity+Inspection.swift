@@ -25,6 +25,7 @@ extension PostgresActivity {
 
     static func inspection(_ scope: Scope = Scope()) -> Inspection<PostgresActivity> {
         let entersDatabases = scope.withSize || scope.withExtensions
+        let loginSeconds = scope.logins.count / 25
         let text = program.text(with: [
             "programs": Spilo.paths.programs, "fence_program": Fence.mount.target,
             "activity_sql": queries.text(with: [
@@ -40,6 +41,7 @@ extension PostgresActivity {
                     "uri": "postgresql:///" + name.percentEncoded(keeping: "_"),
                 ])
             }.joined(),
+            "login_seconds": loginSeconds,
             "in_all_databases": scope.withExtensions,
             "database_sql": entersDatabases
                 ? queriesInEachDatabase.text(with: [
@@ -48,7 +50,8 @@ extension PostgresActivity {
                 ]) : "",
         ])
         return Inspection(
-            "postgres", at: .member, within: .seconds(entersDatabases ? 25 : 15), text
+            "postgres", at: .member,
+            within: .seconds((entersDatabases ? 25 : 15) + 2 * loginSeconds), text
         ) { output, _ in try PostgresActivity(output, logins: scope.logins) }
     }
 

@@ -5,8 +5,8 @@
 # line begins with a word that says what it is about, or with the time of a log record.
 #
 # Parameters: `programs`, the directory of PostgreSQL's versions; `activity_sql`; `database_sql` and `login_sql`, which
-# may be empty; `in_all_databases`, or `false` to run `database_sql` only where there are unlogged relations;
-# `fence_program`.
+# may be empty; `login_seconds`, the time that the logins need; `in_all_databases`, or `false` to run
+# `database_sql` only where there are unlogged relations; `fence_program`.
 
 query() { # SECONDS [ARGUMENT…]
     seconds=$1
@@ -66,14 +66,17 @@ report_configuration() {
 }
 
 # Prints `rejected NUMBER MESSAGE` for the first declared database in which PostgreSQL fails to start a session. Rules
-# for this login, a lack of connections and a shutdown say nothing about the database.
+# for this login, a lack of connections and a shutdown say nothing about the database. Prints `untried logins` if
+# time ran out.
 report_logins() {
     [ -n "$login_sql" ] && [ "$status" = 0 ] && [ ! -e "$PGDATA/standby.signal" ] || return
     # The second attempt finds out whether the first one is waiting for a lock.
-    for seconds in 2 1; do
-        printf %s "$login_sql" | query "$seconds" -d postgres -v ON_ERROR_STOP=1 2>&1
+    for spare in 2 1; do
+        printf %s "$login_sql" | query $((login_seconds + spare)) -d postgres -v ON_ERROR_STOP=1 2>&1
         [ $? = 124 ] || break
+        [ $spare = 2 ] || printf '\nuntried logins\n'
     done | awk '
+        /^untried logins$/ { print }
         /^entering [0-9]+$/ { number = $2 }
         /authentication|pg_hba|too many|connection slots|database system is|terminating connection/ { next }
         number != "" && sub(/.*(FATAL|PANIC):  /, "") { print "rejected", number, $0; exit }'
