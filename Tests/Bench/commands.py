@@ -47,26 +47,26 @@ COMPOSE = "cd /opt/shop && docker compose"
 # A command line, the name of its equivalent, and the equivalent. These change nothing, so they are repeated.
 READING = [
     ("version",), ("explain server-unreachable",), ("schema",), ("completions bash",),
-    ("validate", "Loading the YAML in Python", YAML),
-    ("secrets", "Loading the YAML in Python", YAML),
-    ("render", "Loading the YAML in Python", YAML),
+    ("validate", "PyYAML", YAML),
+    ("secrets", "PyYAML", YAML),
+    ("render", "PyYAML", YAML),
     ("ca",), ("connect",),
-    ("plan -o plan.json", "`docker inspect` on all servers", INSPECT),
+    ("plan -o plan.json", "`docker inspect`", INSPECT),
     ("show plan.json",),
-    ("observe -o seen.json", "`docker inspect` on all servers", INSPECT),
+    ("observe -o seen.json", "`docker inspect`", INSPECT),
     ("plan --observed seen.json",),
-    ("apply --yes", "`docker inspect` on all servers", INSPECT),
-    ("watch --once --state watch", "`docker inspect` on all servers", INSPECT),
+    ("apply --yes", "`docker inspect`", INSPECT),
+    ("watch --once --state watch", "`docker inspect`", INSPECT),
     ("status", "`patronictl list`", on_leader("patronictl list")),
     ("verify", "`patronictl list`", on_leader("patronictl list")),
-    ("top --interval 0", "`pg_stat_activity` in psql", on_leader("psql -c 'TABLE pg_stat_activity'")),
-    ("psql -- -c 'SELECT 1'", "psql over ssh", on_leader("psql -c 'SELECT 1'")),
-    ("run postgres-1 -- true", "`docker exec` over ssh", on_leader("true")),
-    ("logs --since 1h", "`docker compose logs` on all servers", everywhere(f"{COMPOSE} logs --since 1h")),
-    ("history", "`cat` of the history on all servers", everywhere("cat /opt/shop/state/*.jsonl")),
-    ("report -o report.tar", "`docker inspect` and `logs` on all servers",
+    ("top --interval 0", "`pg_stat_activity`", on_leader("psql -c 'TABLE pg_stat_activity'")),
+    ("psql -- -c 'SELECT 1'", "`psql`", on_leader("psql -c 'SELECT 1'")),
+    ("run postgres-1 -- true", "`docker exec`", on_leader("true")),
+    ("logs --since 1h", "`compose logs`", everywhere(f"{COMPOSE} logs --since 1h")),
+    ("history", "`cat`", everywhere("cat /opt/shop/state/*.jsonl")),
+    ("report -o report.tar", "`docker inspect`, `logs`",
      everywhere(f"docker inspect $(docker ps -aq); {COMPOSE} logs --since 1h")),
-    ("import root@node-1 --yes -o imported.yaml", "`docker inspect` on all servers", INSPECT),
+    ("import root@node-1 --yes -o imported.yaml", "`docker inspect`", INSPECT),
     ("prepare --dry-run",), ("renew --yes",), ("unlock",), ("recover --dry-run",), ("image build --dry-run",),
     ("backup list", "`wal-g backup-list`",
      wal_g(SETTINGS + 'WALG_S3_PREFIX=$WALG_S3_PREFIX/$(pg_controldata | sed -n "s/.*identifier: *//p") wal-g backup-list --detail')),
@@ -74,7 +74,7 @@ READING = [
 # These run once, in this order.
 CHANGING = [
     ("apply parameter.yaml --yes", "`patronictl edit-config`", on_leader("patronictl edit-config --force -p temp_buffers=9MB")),
-    ("apply role.yaml --yes", "`CREATE ROLE` in psql", on_leader("psql -c \"CREATE ROLE manual_$RANDOM\"")),
+    ("apply role.yaml --yes", "`CREATE ROLE`", on_leader("psql -c \"CREATE ROLE manual_$RANDOM\"")),
     ("pause --yes",), ("resume --yes",),
     ("switchover --yes", "`patronictl switchover`", on_leader("patronictl switchover --force --candidate REPLICA")),
     ("restart REPLICA --yes", "`patronictl restart`", on_leader("patronictl restart --force shop REPLICA")),
@@ -82,8 +82,8 @@ CHANGING = [
     ("maintain node-3 --yes",), ("maintain node-3 --done --yes",),
     ("backup create", "`wal-g backup-push`", wal_g(PUSH.replace("/alone", "-alone"))),
     ("backup verify",),
-    ("backup dump -o shop.dump", "`pg_dump` over ssh", on_leader(f"{PROGRAMS}/pg_dump -Fc shop") + " > manual.dump"),
-    ("backup load shop.dump loaded", "`pg_restore` over ssh", on_leader(f"{PROGRAMS}/pg_restore -d manual") + " < manual.dump"),
+    ("backup dump -o shop.dump", "`pg_dump`", on_leader(f"{PROGRAMS}/pg_dump -Fc shop") + " > manual.dump"),
+    ("backup load shop.dump loaded", "`pg_restore`", on_leader(f"{PROGRAMS}/pg_restore -d manual") + " < manual.dump"),
     ("restore --to latest --as early --yes",), ("restore --remove early --yes",),
     ("restore --to latest --table notes --yes",),
     ("upgrade upgraded.yaml --rehearse",),
@@ -92,6 +92,8 @@ CHANGING = [
     ("restore --undo --yes --accept data-loss",),
     ("restore --forget --yes --accept data-loss",),
 ]
+UNIMPORTANT_WORDS = (r" (--yes|-- .*|(--accept|-o|--to|--state|--since|--interval) \S+|REPLICA|bash|early|notes|loaded|server-unreachable"
+                     r"|\S+\.(json|dump)|upgraded.yaml|\S*(node|postgres)-\d)")
 
 
 def shell(line, statuses=(0,), **variables):
@@ -209,12 +211,16 @@ def destroy(_):
 
 
 def table():
+    """Seconds, and in parentheses the ratio to the equivalent."""
+    def rounded(number):
+        return f"{number:.{2 if number < 0.1 else 1 if number < 10 else 0}f}"
+
     def cell(ours=None, manual=None):
-        return "" if ours is None else f"{ours:.{2 if ours < 10 else 0}f} s" + (f" ({ours / manual:.1f})" if manual else "")
+        return "" if ours is None else rounded(ours) + (f" ({rounded(ours / manual)})" if manual else "")
 
     print("\n| Command | Small | Large | Compared with |\n|---|--:|--:|---|")
     for label, row in json.loads((HOME / "results.json").read_text()).items():
-        command, comma, purpose = re.sub(r" (--yes|--accept \S+)", "", label).partition(",")
+        command, comma, purpose = re.sub(UNIMPORTANT_WORDS, "", label).partition(",")
         print(f"| `{command}`{comma}{purpose} | {cell(*row.get('small', []))} | {cell(*row.get('large', []))} | {row['equivalent'] or ''} |")
 
 
