@@ -31,7 +31,8 @@ YAML = "/usr/bin/python3 -c 'import yaml; yaml.load(open(\"cluster.yaml\"), yaml
 
 
 def everywhere(script):
-    return "".join(f"ssh {node} {shlex.quote(script)} & " for node in lab.NODES) + "wait -n && wait -n && wait -n"
+    started = "".join(f"ssh {node} {shlex.quote(script)} & logins+=($!); " for node in lab.NODES)
+    return started + 'for login in "${logins[@]}"; do wait "$login" || exit; done'
 
 
 def on_leader(command):
