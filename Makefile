@@ -64,7 +64,7 @@ test: ## Linters, unit tests, scenarios, a short simulation and SSH tests; needs
 	@scripts/test unit
 
 .PHONY: integration
-integration: ## Script tests, staged cases, the manual's samples, and the main job on the lab; needs root
+integration: ## Script tests, some staged cases, the manual's samples, and the main job on the lab; needs root
 	@scripts/test integration
 
 .PHONY: release-test
