@@ -64,7 +64,7 @@ struct CalmTests {
             #expect(!look.plan.steps.isEmpty)
             #expect(
                 source.needs.withLock { $0 }
-                    == (withCosts ? [.activityOf("postgres-1"), .extensions] : []))
+                    == (withCosts ? [.activityOf("postgres-1"), .extensions, .logins] : []))
         }
     }
 
