@@ -81,6 +81,13 @@ class WholeRun(unittest.TestCase):
         self.assertEqual((status, text.splitlines()[-1]), (0, "All passed."))
         self.assertEqual(calls[-3:], ["run-tests --skip-build --filter MainJobTests", "lab down", STOP])
 
+    def test_the_commit_selects_the_staged_cases_and_a_source_archive_runs_all(self):
+        self.assertIn("run all -q --sample", self.run_all("test integration")[2])
+        self.write(".git", "")
+        self.write("bin/git", "#!/bin/sh\necho abc123\n")
+        self.assertIn("run all -q --sample abc123", self.run_all("test integration")[2])
+        self.assertIn("run all -q --sample", self.run_all("test integration", ALL_CASES="1")[2])
+
     def test_every_part_that_fails_ends_the_run_and_the_engine(self):
         for tier, parts in (("unit", ("swift build", "run-tests*--filter", "run-tests*LabTests")),
                             ("integration", ("swift build", "run all", "draw --check", "lab build", "run-tests"))):
@@ -140,7 +147,7 @@ class WholeRun(unittest.TestCase):
                 with self.subTest(tier=tier, signal=number):
                     (self.place / "lasting").unlink(missing_ok=True)
                     process = self.start(f"test {tier}", lasting="run-tests" if tier == "unit" else "run-tests*MainJob")
-                    self.wait(lambda: len(self.lasting()) == processes)
+                    self.wait(lambda: len(self.lasting()) == processes or process.poll() is not None)
                     os.killpg(process.pid, number)
                     text = process.communicate(timeout=300 * FACTOR)[0]
                     self.assertEqual((process.returncode, text.splitlines()[-1]), (status, "Interrupted."))
