@@ -45,56 +45,57 @@ def wal_g(script):
 
 INSPECT = everywhere("docker inspect $(docker ps -aq)")
 COMPOSE = "cd /opt/shop && docker compose"
-# A command line, the name of its equivalent, and the equivalent. These change nothing, so they are repeated.
+# A label, further arguments, the name of an equivalent, and the equivalent. Up to its comma, the label is the command.
+# These change nothing, so they are repeated.
 READING = [
-    ("version",), ("explain server-unreachable",), ("schema",), ("completions bash",),
-    ("validate", "PyYAML", YAML),
-    ("secrets", "PyYAML", YAML),
-    ("render", "PyYAML", YAML),
-    ("ca",), ("connect",),
-    ("plan -o plan.json", "`docker inspect`", INSPECT),
-    ("show plan.json",),
-    ("observe -o seen.json", "`docker inspect`", INSPECT),
-    ("plan --observed seen.json",),
-    ("apply --yes", "`docker inspect`", INSPECT),
-    ("watch --once --state watch", "`docker inspect`", INSPECT),
-    ("status", "`patronictl list`", on_leader("patronictl list")),
-    ("verify", "`patronictl list`", on_leader("patronictl list")),
-    ("top --interval 0", "`pg_stat_activity`", on_leader("psql -c 'TABLE pg_stat_activity'")),
-    ("psql -- -c 'SELECT 1'", "`psql`", on_leader("psql -c 'SELECT 1'")),
-    ("run postgres-1 -- true", "`docker exec`", on_leader("true")),
-    ("logs --since 1h", "`compose logs`", everywhere(f"{COMPOSE} logs --since 1h")),
-    ("history", "`cat`", everywhere("cat /opt/shop/state/*.jsonl")),
-    ("report -o report.tar", "`docker inspect`, `logs`",
+    ("version", ""), ("explain", "server-unreachable"), ("schema", ""), ("completions", "bash"),
+    ("validate", "", "PyYAML", YAML),
+    ("secrets", "", "PyYAML", YAML),
+    ("render", "", "PyYAML", YAML),
+    ("ca", ""), ("connect", ""),
+    ("plan", "-o plan.json", "`docker inspect`", INSPECT),
+    ("show", "plan.json"),
+    ("observe", "-o seen.json", "`docker inspect`", INSPECT),
+    ("plan --observed", "seen.json"),
+    ("apply, no changes", "--yes", "`docker inspect`", INSPECT),
+    ("watch --once", "--state watch", "`docker inspect`", INSPECT),
+    ("status", "", "`patronictl list`", on_leader("patronictl list")),
+    ("verify", "", "`patronictl list`", on_leader("patronictl list")),
+    ("top", "--interval 0", "`pg_stat_activity`", on_leader("psql -c 'TABLE pg_stat_activity'")),
+    ("psql", "-- -c 'SELECT 1'", "`psql`", on_leader("psql -c 'SELECT 1'")),
+    ("run", "postgres-1 -- true", "`docker exec`", on_leader("true")),
+    ("logs", "--since 1h", "`compose logs`", everywhere(f"{COMPOSE} logs --since 1h")),
+    ("history", "", "`cat`", everywhere("cat /opt/shop/state/*.jsonl")),
+    ("report", "-o report.tar", "`docker inspect`, `logs`",
      everywhere(f"docker inspect $(docker ps -aq); {COMPOSE} logs --since 1h")),
-    ("import root@node-1 --yes -o imported.yaml", "`docker inspect`", INSPECT),
-    ("prepare --dry-run",), ("renew --yes",), ("unlock",), ("recover --dry-run",), ("image build --dry-run",),
-    ("backup list", "`wal-g backup-list`",
+    ("import", "root@node-1 --yes -o imported.yaml", "`docker inspect`", INSPECT),
+    ("prepare --dry-run", ""), ("renew", "--yes"), ("unlock", ""), ("recover --dry-run", ""), ("image build --dry-run", ""),
+    ("backup list", "", "`wal-g backup-list`",
      wal_g(SETTINGS + 'WALG_S3_PREFIX=$WALG_S3_PREFIX/$(pg_controldata | sed -n "s/.*identifier: *//p") wal-g backup-list --detail')),
 ]
 # These run once, in this order.
 CHANGING = [
-    ("apply parameter.yaml --yes", "`patronictl edit-config`", on_leader("patronictl edit-config --force -p temp_buffers=9MB")),
-    ("apply role.yaml --yes", "`CREATE ROLE`", on_leader("psql -c \"CREATE ROLE manual_$RANDOM\"")),
-    ("pause --yes",), ("resume --yes",),
-    ("switchover --yes", "`patronictl switchover`", on_leader("patronictl switchover --force --candidate REPLICA")),
-    ("restart REPLICA --yes", "`patronictl restart`", on_leader("patronictl restart --force shop REPLICA")),
-    ("rebuild REPLICA --yes", "`patronictl reinit`", on_leader("patronictl reinit --force --wait shop REPLICA")),
-    ("maintain node-3 --yes",), ("maintain node-3 --done --yes",),
-    ("backup create", "`wal-g backup-push`", wal_g(PUSH.replace("/alone", "-alone"))),
-    ("backup verify",),
-    ("backup dump -o shop.dump", "`pg_dump`", on_leader(f"{PROGRAMS}/pg_dump -Fc shop") + " > manual.dump"),
-    ("backup load shop.dump loaded", "`pg_restore`", on_leader(f"{PROGRAMS}/pg_restore -d manual") + " < manual.dump"),
-    ("restore --to latest --as early --yes",), ("restore --remove early --yes",),
-    ("restore --to latest --table notes --yes",),
-    ("upgrade upgraded.yaml --rehearse",),
-    ("stop --yes --accept outage",), ("start --yes",),
-    ("restore --to latest --in-place --yes --accept data-loss",),
-    ("restore --undo --yes --accept data-loss",),
-    ("restore --forget --yes --accept data-loss",),
+    ("apply, one parameter", "parameter.yaml --yes", "`patronictl edit-config`",
+     on_leader("patronictl edit-config --force -p temp_buffers=9MB")),
+    ("apply, one reader", "role.yaml --yes", "`GRANT`",
+     on_leader('psql -d shop -c "CREATE ROLE manual_$$; GRANT SELECT ON ALL TABLES IN SCHEMA public TO manual_$$"')),
+    ("pause", "--yes"), ("resume", "--yes"),
+    ("switchover", "--yes", "`patronictl switchover`", on_leader("patronictl switchover --force --candidate REPLICA")),
+    ("restart", "REPLICA --yes", "`patronictl restart`", on_leader("patronictl restart --force shop REPLICA")),
+    ("rebuild", "REPLICA --yes", "`patronictl reinit`", on_leader("patronictl reinit --force --wait shop REPLICA")),
+    ("maintain", "node-3 --yes"), ("maintain --done", "node-3 --yes"),
+    ("backup create", "", "`wal-g backup-push`", wal_g(PUSH.replace("/alone", "-alone"))),
+    ("backup verify", ""),
+    ("backup dump", "-o shop.dump", "`pg_dump`", on_leader(f"{PROGRAMS}/pg_dump -Fc shop") + " > manual.dump"),
+    ("backup load", "shop.dump loaded", "`pg_restore`", on_leader(f"{PROGRAMS}/pg_restore -d manual") + " < manual.dump"),
+    ("restore --as", "early --to latest --yes"), ("restore --remove", "early --yes"),
+    ("restore --table", "notes --to latest --yes"),
+    ("upgrade --rehearse", "upgraded.yaml"),
+    ("stop", "--yes --accept outage"), ("start", "--yes"),
+    ("restore --in-place", "--to latest --yes --accept data-loss"),
+    ("restore --undo", "--yes --accept data-loss"),
+    ("restore --forget", "--yes --accept data-loss"),
 ]
-UNIMPORTANT_WORDS = (r" (--yes|-- .*|(--accept|-o|--to|--state|--since|--interval) \S+|REPLICA|bash|early|notes|loaded|server-unreachable"
-                     r"|\S+\.(json|dump)|upgraded.yaml|\S*(node|postgres)-\d)")
 
 
 def shell(line, statuses=(0,), **variables):
@@ -149,7 +150,8 @@ def measure(size, pattern):
     write_variant("role.yaml", lambda postgres: postgres["roles"].update({f"reader_{time.time_ns()}": {"reads": ["shop"]}}))
     write_variant("upgraded.yaml", lambda postgres: postgres.update(version=17))
     for rows, rounds in (READING, 3), (CHANGING, 1):
-        for words, equivalent, line in ((*row, None, None)[:3] for row in rows if re.search(pattern, row[0])):
+        for label, arguments, equivalent, line in ((*row, None, None)[:4] for row in rows if re.search(pattern, row[0])):
+            words = f"{label.partition(',')[0]} {arguments}"
             if words.startswith("backup load"):
                 sql(*(f"DROP DATABASE IF EXISTS {name}" for name in ("loaded", "manual")),
                     "CREATE DATABASE loaded", "CREATE DATABASE manual TEMPLATE template0")
@@ -160,7 +162,7 @@ def measure(size, pattern):
                 if line:
                     leader, replica = places()
                     manual.append(shell(line.replace("REPLICA", replica), LEADER=leader)[0])
-            record(size, words, median(ours), equivalent, median(manual) if manual else None)
+            record(size, label, median(ours), equivalent, median(manual) if manual else None)
             if words.startswith("backup load"):
                 sql("DROP DATABASE loaded", "DROP DATABASE manual")
             elif "--table" in words:
@@ -180,7 +182,7 @@ def create(_):
     manifest = yaml.safe_load(pathlib.Path("cluster.yaml").read_text(encoding="utf-8"))
     manifest["firewall"]["boot"], manifest["postgres"]["version"], manifest["backups"]["retention"] = "manual", 15, "400 days"
     pathlib.Path("cluster.yaml").write_text(yaml.safe_dump(manifest, sort_keys=False), encoding="utf-8")
-    record("small", "apply, to create the cluster", matriarch("apply --yes"))
+    record("small", "apply, new cluster", matriarch("apply --yes"))
     sql("CREATE TABLE notes AS SELECT id, md5(id::text) FROM generate_series(1, 1000) id")
 
 
@@ -188,8 +190,8 @@ def grow(_):
     matriarch("backup create")
     large_cluster.add_backups(sql)
     large_cluster.declare_roles_and_databases(pathlib.Path("cluster.yaml"))
-    record("large", "secrets, to generate the roles' passwords", matriarch("secrets"))
-    record("large", "apply, to create the roles and databases", matriarch("apply --yes"))
+    record("large", "secrets, all passwords", matriarch("secrets"))
+    record("large", "apply, all roles and databases", matriarch("apply --yes"))
     large_cluster.add_tables(sql)
     large_cluster.add_history()
     matriarch("backup create")
@@ -221,7 +223,7 @@ def table():
 
     print("\n| Command | Small | Large | Compared with |\n|---|--:|--:|---|")
     for label, row in json.loads((HOME / "results.json").read_text()).items():
-        command, comma, purpose = re.sub(UNIMPORTANT_WORDS, "", label).partition(",")
+        command, comma, purpose = label.partition(",")
         print(f"| `{command}`{comma}{purpose} | {cell(*row.get('small', []))} | {cell(*row.get('large', []))} | {row['equivalent'] or ''} |")
 
 
@@ -229,7 +231,7 @@ def main():
     stages = {stage.__name__: stage for stage in (create, small, grow, large, destroy)}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("stages", nargs="*", default=list(stages))
-    parser.add_argument("--only", default="", metavar="PATTERN", help="time only the command lines that match")
+    parser.add_argument("--only", default="", metavar="PATTERN", help="time only the commands whose labels match")
     parser.add_argument("--inside", action="store_true", help=argparse.SUPPRESS)
     chosen = parser.parse_args()
     if not chosen.inside:
