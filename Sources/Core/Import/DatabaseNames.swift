@@ -2,14 +2,8 @@ extension Desired {
     /// Asks a member that runs which databases it has, the largest first; `nil`: none runs.
     package func databaseNames(_ observed: Observed) -> Question<[String]>? {
         runningMember(observed).map { node, id in
-            Question(on: node, within: .seconds(15), read: Self.databases) {
-                """
-                exec docker exec -e PGAPPNAME=matriarch -e PGOPTIONS=\(Command.ownNames) \
-                \(try ShellWord.quote(id)) timeout 10 psql -X -q -w -A -t -U postgres \
-                -d postgres -c \(ShellWord.quoted(Self.databaseQuery))
-
-                """
-            }
+            SuperuserSQL.question(
+                Self.databaseQuery, database: "postgres", in: id, on: node, read: Self.databases)
         }
     }
 

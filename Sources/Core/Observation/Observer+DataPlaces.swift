@@ -41,7 +41,7 @@ extension Observer {
 extension DataPlace {
     static let inspection = Inspection<[DataPlace]>(
         "places", at: .member, within: .seconds(10),
-        ServerProgram(PackageResources.data_places_sh).text(with: [
+        ServerProgram.readingPostgres(PackageResources.data_places_sh).text(with: [
             "usual": Spilo.paths.data, "programs": Spilo.paths.programs,
         ])
     ) { output, _ in try list(in: output) }

@@ -15,9 +15,9 @@ place() { # KIND DIRECTORY NAME [FILE]
 }
 
 tablespace_names() {
-    read -r version <"$data/PG_VERSION"
-    PATH=$programs/$version/bin:$PATH PGAPPNAME=matriarch PGOPTIONS=--search_path=pg_catalog \
-        timeout 2 psql -XqwAt -F ' ' -U postgres -d postgres \
+    export PGDATA="$data"
+    prepare_session ''
+    timeout 2 psql -XqwAt -F ' ' -U postgres -d postgres \
         -c "SELECT oid, quote_ident(spcname) FROM pg_tablespace WHERE spcname !~ '[[:cntrl:]]'"
 }
 

@@ -22,7 +22,7 @@ struct SuperuserRuleTests {
                     .components(separatedBy: "\n")
                     .filter {
                         $0.contains("psql") || $0.contains("search_path")
-                            || $0.contains("PGOPTIONS")
+                            || $0.contains("PGOPTIONS") || $0.contains("prepare_session")
                     }
                     .filter { $0.prefixMatch(of: #/\s*(//|# |-- )/#) == nil }
                 return Source(name: file.lastPathComponent, lines: lines)
@@ -31,6 +31,7 @@ struct SuperuserRuleTests {
 
     private func setsSearchPath(_ line: String) -> Bool {
         line.contains(#/PGOPTIONS.{1,4}(\\\((Command\.)?ownNames\)|--search_path=pg_catalog[ "'])/#)
+            || line.contains(#/^\s*prepare_session '/#)
     }
 
     @Test("every psql call starts with only pg_catalog in its search_path")
@@ -39,6 +40,7 @@ struct SuperuserRuleTests {
         let setElsewhere: Set = [
             "activity.sh", "catalog.sh", "TestRow.swift", "load_settings.py",
             "restored_table.sh", "check_pages.sh", "workload.sh", "site_switch.py",
+            "data_places.sh", "reading_query.sh",
         ]
         // These log in as PgBouncer's roles or as the replication user, or are the user's own session or masking script.
         let exempt: Set = [

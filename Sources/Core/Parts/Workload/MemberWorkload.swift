@@ -90,6 +90,6 @@ package struct MemberWorkload: Equatable, Sendable {
         }
     }
 
-    private static let program = ServerProgram(PackageResources.workload_sh)
+    private static let program = ServerProgram.readingPostgres(PackageResources.workload_sh)
     private static let queries = SQLProgram(PackageResources.workload_sql)
 }

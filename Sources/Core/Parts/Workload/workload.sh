@@ -27,11 +27,8 @@ report_tables() {
 }
 
 exec 2>/dev/null
-! read -r version <"$PGDATA/PG_VERSION" || PATH=$programs/$version/bin:$PATH
-export PGAPPNAME=matriarch PGCONNECT_TIMEOUT=3
-export PGOPTIONS='--search_path=pg_catalog -c statement_timeout=3s -c jit=off -c work_mem=128MB -c pg_stat_statements.track=none -c log_statement=none -c log_min_duration_statement=-1'
-# A login trigger would run as the superuser, and could write.
-case $version in 1[7-9] | [2-9][0-9]) PGOPTIONS="$PGOPTIONS -c event_triggers=off" ;; esac
+prepare_session '-c statement_timeout=3s -c jit=off -c work_mem=128MB -c pg_stat_statements.track=none -c log_statement=none -c log_min_duration_statement=-1'
+export PGCONNECT_TIMEOUT=3
 report_server
 # A login that waits for a locked catalog keeps its slot even after the client has left, so one is enough.
 if grep -qsaE '^postgres: .*postgres postgres \[local\] (startup|authentication) waiting' /proc/[0-9]*/cmdline; then

@@ -55,7 +55,7 @@ extension PostgresActivity {
         ) { output, _ in try PostgresActivity(output, logins: scope.logins) }
     }
 
-    private static let program = ServerProgram(
+    private static let program = ServerProgram.readingPostgres(
         PackageResources.activity_log_sh + PackageResources.activity_sh)
     private static let queries = SQLProgram(
         PackageResources.activity_sql + PackageResources.activity_details_sql)

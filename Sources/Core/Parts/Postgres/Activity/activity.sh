@@ -150,12 +150,9 @@ report_server() {
 }
 
 exec 3>&1 2>/dev/null
-# Debian's wrapper for psql takes longer than the queries.
-! read -r version <"$PGDATA/PG_VERSION" || PATH=$programs/$version/bin:$PATH
 # Without its own time limit, a query continues after psql was terminated.
-export PGAPPNAME=matriarch PGCONNECT_TIMEOUT=5 PGOPTIONS='--search_path=pg_catalog -c statement_timeout=5s'
-# A login trigger would run as the superuser, and could write.
-case $version in 1[7-9] | [2-9][0-9]) PGOPTIONS="$PGOPTIONS -c event_triggers=off" ;; esac
+prepare_session '-c statement_timeout=5s'
+export PGCONNECT_TIMEOUT=5
 report_activity
 # The logins would count as clients in the activity. They run during the other readings, and their line comes last.
 report_logins | {

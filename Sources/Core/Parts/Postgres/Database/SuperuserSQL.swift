@@ -44,13 +44,12 @@ enum SuperuserSQL {
         _ query: String, database: String, in container: String, on node: NodeName,
         read: @escaping @Sendable ([UInt8]) throws -> Answer
     ) -> Question<Answer> {
-        Question(on: node, within: .seconds(30), read: read) {
-            """
-            exec docker exec -e PGOPTIONS='\(Command.ownNames) --role=none --statement_timeout=20s --jit=off' \
-            \(try ShellWord.quote(container)) psql -X -q -w -A -t -U postgres \
-            -d \(DatabaseText.address(database)) -c \(try ShellWord.quote(query))
-
-            """
+        let program = ServerProgram.readingPostgres(PackageResources.reading_query_sh).text(with: [
+            "programs": Spilo.paths.programs, "query": query,
+            "database": "postgresql:///" + database.percentEncoded,
+        ])
+        return Question(on: node, within: .seconds(30), read: read) {
+            "exec docker exec \(try ShellWord.quote(container)) sh -c \(try ShellWord.quote(program))\n"
         }
     }
 
@@ -59,6 +58,13 @@ enum SuperuserSQL {
         let body =
             "BEGIN IF \(condition)\nTHEN RAISE USING MESSAGE = \(DatabaseText.literal(message)); END IF; END"
         return "DO \(DatabaseText.literal(body));"
+    }
+}
+
+extension ServerProgram {
+    /// A program that can call `prepare_session`, and takes the parameter `programs`.
+    static func readingPostgres(_ source: [UInt8]) -> ServerProgram {
+        ServerProgram(PackageResources.reading_session_sh + source)
     }
 }
 

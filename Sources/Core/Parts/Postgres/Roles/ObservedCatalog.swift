@@ -113,7 +113,7 @@ extension ObservedCatalog {
         }
     }
 
-    private static let program = ServerProgram(PackageResources.catalog_sh)
+    private static let program = ServerProgram.readingPostgres(PackageResources.catalog_sh)
     private static let cluster = SQLProgram(PackageResources.catalog_sql).text()
     private static let contents = SQLProgram(PackageResources.catalog_contents_sql)
 

@@ -4,12 +4,8 @@
 # Parameters: `programs`, the directory of PostgreSQL's versions; `cluster_sql` and `contents_sql`; `seconds`;
 # `sessions`, the number of sessions that share the databases: 1 or 2.
 
-# Debian's wrapper for psql takes longer than the queries.
-! read -r version 2>/dev/null <"$PGDATA/PG_VERSION" || PATH=$programs/$version/bin:$PATH
-export PGAPPNAME=matriarch PGCONNECT_TIMEOUT=5
-export PGOPTIONS='--search_path=pg_catalog --role=none --statement_timeout=20s --jit=off'
-# A login trigger would run as the superuser, and could write.
-case $version in 1[7-9] | [2-9][0-9]) PGOPTIONS="$PGOPTIONS -c event_triggers=off" ;; esac
+prepare_session '--role=none --statement_timeout=20s --jit=off'
+export PGCONNECT_TIMEOUT=5
 
 # After the first line, a failure leaves only the contents of the session's remaining databases unknown.
 report() { # SESSION
