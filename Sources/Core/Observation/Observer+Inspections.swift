@@ -156,7 +156,9 @@ extension Observer {
             parameters: parts.contains(.anyEdit) ? nil : desired.postgres.parameterNames,
             roles: desired.loginRoles, database: desired.postgres.database,
             otherDatabases: databases.keys.sorted(),
-            replicationRole: desired.postgres.replicationUser)
+            replicationRole: desired.postgres.replicationUser,
+            hasStandbyLeader: desired.isStandbySite && parts.contains(.logins),
+            isUrgent: inspectionLimit != nil)
     }
 
     /// Reads the activity of the members that `parts` name. During a clone, the serving members report its progress.

@@ -17,7 +17,37 @@ world:
   postgres:
     sql: [CREATE DATABASE a, CREATE DATABASE b, ALTER SYSTEM SET post_auth_delay = 1, SELECT pg_reload_conf()]
 run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
+has: "could not be checked: the superuser's session in"
+---
+right: A login that a rule refuses leaves the later databases unchecked.
+cluster.yaml: { postgres: { databases: { a: {}, b: {} } } }
+world:
+  applied: cluster.yaml
+  postgres:
+    sql:
+      - CREATE DATABASE a
+      - CREATE DATABASE b
+      - COPY (SELECT 1) TO PROGRAM 'cat > /dev/null; sed -i "1i local a postgres reject" pg_hba.conf'
+      - SELECT pg_reload_conf()
+run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
+has: "could not be checked: the superuser's session in a was refused"
+---
+right: A reading that fails before its look for damaged pages proves nothing.
+cluster.yaml: {}
+world:
+  applied: cluster.yaml
+  postgres: { sql: [ALTER VIEW pg_hba_file_rules RENAME TO other_rules] }
+run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
 has: the leader's databases could not be checked
+---
+right: Databases that accept logins let the old data go.
+cluster.yaml: { postgres: { databases: { a: {}, b: {} } } }
+world:
+  applied: cluster.yaml
+  postgres: { sql: [CREATE DATABASE a, CREATE DATABASE b] }
+run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
+has: This deletes the data.aside
+exit: 0
 ---
 right: The old data stays while the leader does not answer queries.
 cluster.yaml: {}

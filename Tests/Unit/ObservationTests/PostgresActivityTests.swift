@@ -388,6 +388,17 @@ private struct Container: NodeReader {
         #expect(activity.quoting { _ in nil }.continuingError == "")
     }
 
+    @Test(
+        "checks that ended early name the database at which they did",
+        arguments: [
+            ("{}\nuntried 1\n", "crm"), ("{}\nuntried \n", "postgres"), ("{}\n", nil),
+            ("busy\nuntried \n", nil),
+        ] as [(String, String?)])
+    func uncheckedDatabase(output: String, name: String?) throws {
+        #expect(
+            try PostgresActivity(output.bytes, logins: ["shop", "crm"]).uncheckedDatabase == name)
+    }
+
     private func emptyMember(psql: String) throws -> URL {
         let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

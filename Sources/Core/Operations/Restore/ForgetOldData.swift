@@ -15,10 +15,11 @@ package struct ForgetOldData: Sendable {
             $0.code == .dataCorruption || $0.code == .databaseClosed
         }
         if let damage { return damage.text }
-        guard let activity = look.leaderStatistics.value, activity.hasUntriedLogins != true else {
-            return "the leader's databases could not be checked"
+        let unchecked = "the leader's databases could not be checked"
+        guard let activity = look.leaderStatistics.value else { return unchecked }
+        return activity.uncheckedDatabase.map {
+            "\(unchecked): the superuser's session in \($0) was refused, ended or too slow"
         }
-        return nil
     }
 
     package func run(by runner: OperationRunner) async throws {

@@ -139,7 +139,9 @@ extension PostgresActivity {
         continuingError = Self.continuingError(after("error "))
         configurationError = after("invalid ").last.map(Self.configurationError)
         failedLogin = after("rejected ").first.flatMap { Self.failedLogin($0, among: databases) }
-        hasUntriedLogins = after("untried ").isEmpty ? nil : true
+        if isKnown, let line = after("untried ").first {
+            uncheckedDatabase = Self.database(line, among: databases) ?? "postgres"
+        }
         loginError = after("unreachable ").first.map(Self.words)
         if archiving?.reason == nil { archiving?.reason = after("archive ").first.map(Self.words) }
         refusal = lines.lazy.compactMap(Self.refusal).first
@@ -206,10 +208,14 @@ extension PostgresActivity {
         -> FailedLogin?
     {
         let fields = line.split(separator: UInt8(ascii: " "), maxSplits: 1)
-        guard fields.count == 2, let index = number(fields[0]), index < databases.count else {
+        guard fields.count == 2, let name = database(fields[0], among: databases) else {
             return nil
         }
-        return FailedLogin(database: databases[Int(index)], reason: words(fields[1]))
+        return FailedLogin(database: name, reason: words(fields[1]))
+    }
+
+    private static func database(_ index: ArraySlice<UInt8>, among databases: [String]) -> String? {
+        number(index).flatMap { $0 < databases.count ? databases[Int($0)] : nil }
     }
 
     private static func unloggedTable(_ text: ArraySlice<UInt8>) -> String? {

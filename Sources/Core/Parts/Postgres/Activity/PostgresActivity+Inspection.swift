@@ -15,6 +15,10 @@ extension PostgresActivity {
         var otherDatabases: [String] = []
         /// The role that has to be allowed to replicate.
         var replicationRole = ""
+        /// Whether standbys try the logins too, because the leader is one.
+        var hasStandbyLeader = false
+        /// Whether the reading has a deadline, which slow logins must not make it miss.
+        var isUrgent = false
 
         /// The databases in which a leader tries a login. The activity itself is read in `postgres`.
         fileprivate var logins: [String] {
@@ -25,7 +29,7 @@ extension PostgresActivity {
 
     static func inspection(_ scope: Scope = Scope()) -> Inspection<PostgresActivity> {
         let entersDatabases = scope.withSize || scope.withExtensions
-        let loginSeconds = scope.logins.count / 25
+        let loginSeconds = min(scope.logins.count / 2, scope.isUrgent ? 2 : .max)
         let text = program.text(with: [
             "programs": Spilo.paths.programs, "fence_program": Fence.mount.target,
             "activity_sql": queries.text(with: [
@@ -41,7 +45,7 @@ extension PostgresActivity {
                     "uri": "postgresql:///" + name.percentEncoded(keeping: "_"),
                 ])
             }.joined(),
-            "login_seconds": loginSeconds,
+            "login_seconds": loginSeconds, "on_standby": scope.hasStandbyLeader,
             "in_all_databases": scope.withExtensions,
             "database_sql": entersDatabases
                 ? queriesInEachDatabase.text(with: [

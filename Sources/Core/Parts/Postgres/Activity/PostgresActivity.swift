@@ -123,8 +123,8 @@ package struct PostgresActivity: Equatable, Sendable, Codable {
     var configurationError: String?
     /// The first declared database in which a leader could not start a session.
     var failedLogin: FailedLogin?
-    /// `true` if time ran out before a leader had tried a login to each declared database.
-    var hasUntriedLogins: Bool?
+    /// The database at which a leader's checks ended without a result, so that it and the later ones may be damaged.
+    var uncheckedDatabase: String?
     /// Why even the superuser could not start a session, for a reason that is not known to pass; empty if it may not
     /// be quoted.
     var loginError: String?

@@ -5,8 +5,8 @@
 # line begins with a word that says what it is about, or with the time of a log record.
 #
 # Parameters: `programs`, the directory of PostgreSQL's versions; `activity_sql`; `database_sql` and `login_sql`, which
-# may be empty; `login_seconds`, the time that the logins need; `in_all_databases`, or `false` to run
-# `database_sql` only where there are unlogged relations; `fence_program`.
+# may be empty; `login_seconds`, the time for the logins; `on_standby`, or `false` to try them only on a primary;
+# `in_all_databases`, or `false` to run `database_sql` only where there are unlogged relations; `fence_program`.
 
 query() { # SECONDS [ARGUMENT…]
     seconds=$1
@@ -66,20 +66,22 @@ report_configuration() {
 }
 
 # Prints `rejected NUMBER MESSAGE` for the first declared database in which PostgreSQL fails to start a session. Rules
-# for this login, a lack of connections and a shutdown say nothing about the database. Prints `untried logins` if
-# time ran out.
+# for this login, a lack of connections, a shutdown and a timeout say nothing about the database, and give
+# `untried NUMBER`. The number is missing if the checks ended before the first login.
 report_logins() {
-    [ -n "$login_sql" ] && [ "$status" = 0 ] && [ ! -e "$PGDATA/standby.signal" ] || return
+    [ "$status" = 0 ] || { echo 'untried '; return; }
+    [ -n "$login_sql" ] && { $on_standby || [ ! -e "$PGDATA/standby.signal" ]; } || return
     # The second attempt finds out whether the first one is waiting for a lock.
     for spare in 2 1; do
-        printf %s "$login_sql" | query $((login_seconds + spare)) -d postgres -v ON_ERROR_STOP=1 2>&1
-        [ $? = 124 ] || break
-        [ $spare = 2 ] || printf '\nuntried logins\n'
-    done | awk '
-        /^untried logins$/ { print }
+        said=$(printf '%s\\echo entered all\n' "$login_sql" | query $((login_seconds + spare)) -d postgres -v ON_ERROR_STOP=1 2>&1)
+        case $?:$said in 124:* | *"timeout expired"*) ;; *) break ;; esac
+    done
+    printf '%s\n' "$said" | awk '
         /^entering [0-9]+$/ { number = $2 }
+        /^entered all$/ { is_settled = 1 }
         /authentication|pg_hba|too many|connection slots|database system is|terminating connection/ { next }
-        number != "" && sub(/.*(FATAL|PANIC):  /, "") { print "rejected", number, $0; exit }'
+        number != "" && sub(/.*(FATAL|PANIC):  /, "") { print "rejected", number, $0; is_settled = 1; exit }
+        END { if (!is_settled) print "untried", number }'
 }
 
 describe_certificate() { # PATH

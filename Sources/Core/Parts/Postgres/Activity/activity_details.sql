@@ -19,7 +19,9 @@ SELECT 'invalid line ' || line_number || ' of pg_hba.conf is invalid' FROM pg_hb
 WHERE error IS NOT NULL AND type IS NULL LIMIT 1;
 \if :with_size
 SET statement_timeout = '3s';
+\set ON_ERROR_STOP off
 SELECT 'size ' || sum(pg_database_size(oid)) FROM pg_database;
+\set ON_ERROR_STOP on
 \endif
 -- The rest is for activity.sh.
 \o /dev/fd/4
