@@ -4,6 +4,7 @@
 The SQL is the text that the rendering tests hold the program to.
 """
 
+import concurrent.futures
 import json
 import os
 import pathlib
@@ -48,6 +49,25 @@ class RoleTests(unittest.TestCase):
     def refuses(self, user, statement):
         with self.assertRaisesRegex(RuntimeError, "permission denied"):
             self.server.sql("shop", statement, user=user)
+
+    def test_the_grants_wait_for_the_standby_once_and_at_their_end(self):
+        def require_standby(name):
+            self.server.sql("postgres", f"alter system set synchronous_standby_names = '{name}'", "select pg_reload_conf()")
+
+        self.server.sql("shop", 'revoke all on old, old_id_seq from "reads:shop", "writes:shop"')
+        self.addCleanup(require_standby, "")
+        require_standby("absent")
+        # The checkpointer is the process that makes commits wait.
+        self.server.sql("postgres", "checkpoint", "checkpoint")
+        text = SQL.with_name("roles.sql").read_text(encoding="utf-8")
+        grants = text[text.index("SET jit = off;"):].replace("RIGHTS\n", RIGHTS)
+        with concurrent.futures.ThreadPoolExecutor() as threads:
+            run = threads.submit(self.piped, ["psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-U", "postgres", "shop"], grants)
+            while not run.done() and not self.server.sql("postgres", "select pid from pg_stat_activity where wait_event = 'SyncRep'"):
+                pass
+            self.assertEqual((run.done(), self.lacking()), (False, []))
+            require_standby("")
+        self.assertEqual(run.result().returncode, 0)
 
     def test_rights_hold_for_tables_that_were_there_and_for_those_that_come(self):
         self.server.sql("shop", "create schema later", "create table later.new (id serial)", user="shop")

@@ -76,6 +76,9 @@ CREATE EXTENSION IF NOT EXISTS "pgcrypto" CASCADE;
 SET role = none;
 SET search_path = pg_catalog, pg_temp;
 SET jit = off;
+SET synchronous_commit = off;
 RIGHTS
 \gexec
 \gexec
+RESET synchronous_commit;
+ALTER DATABASE "shop" ALLOW_CONNECTIONS true;

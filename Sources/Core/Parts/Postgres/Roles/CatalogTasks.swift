@@ -215,8 +215,17 @@ struct GiveDatabase: CatalogTask {
             sql += SQL.searchPath(of: name)
         }
         guard desired.postgres.catalog.sharedDatabases.contains(name) else { return sql }
-        // Once more for tables that were made meanwhile, before the defaults counted.
-        return sql + "SET jit = off;\n\(ObservedCatalog.lackingRights)\\gexec\n\\gexec\n"
+        // The query runs once more, for tables that were made meanwhile, before the defaults counted. Each table has
+        // its own transaction, so only the last statement waits for the disk and the standby. It changes nothing.
+        return sql + """
+            SET jit = off;
+            SET synchronous_commit = off;
+            \(ObservedCatalog.lackingRights)\\gexec
+            \\gexec
+            RESET synchronous_commit;
+            ALTER DATABASE \(SQL.identifier(name)) ALLOW_CONNECTIONS true;
+
+            """
     }
 }
 
