@@ -25,11 +25,17 @@ extension PostgresActivity {
             ([database] + otherDatabases.filter { $0 != database })
                 .filter { !["", "postgres"].contains($0) }
         }
+
+        /// The seconds for each attempt at the logins. A login that waits for a lock uses up the first attempt, so
+        /// only the second one, which detects that, has enough time for a slow server.
+        fileprivate var loginLimits: [Int] {
+            let count = logins.count
+            return isUrgent ? [2 + min(count / 25, 5), 1] : [2 + count / 25, 1 + count / 4]
+        }
     }
 
     static func inspection(_ scope: Scope = Scope()) -> Inspection<PostgresActivity> {
         let entersDatabases = scope.withSize || scope.withExtensions
-        let loginSeconds = min(scope.logins.count / 2, scope.isUrgent ? 2 : .max)
         let text = program.text(with: [
             "programs": Spilo.paths.programs, "fence_program": Fence.mount.target,
             "activity_sql": queries.text(with: [
@@ -45,7 +51,8 @@ extension PostgresActivity {
                     "uri": "postgresql:///" + name.percentEncoded(keeping: "_"),
                 ])
             }.joined(),
-            "login_seconds": loginSeconds, "on_standby": scope.hasStandbyLeader,
+            "login_limits": scope.loginLimits.map(String.init).joined(separator: " "),
+            "on_standby": scope.hasStandbyLeader,
             "in_all_databases": scope.withExtensions,
             "database_sql": entersDatabases
                 ? queriesInEachDatabase.text(with: [
@@ -55,7 +62,7 @@ extension PostgresActivity {
         ])
         return Inspection(
             "postgres", at: .member,
-            within: .seconds((entersDatabases ? 25 : 15) + 2 * loginSeconds), text
+            within: .seconds((entersDatabases ? 22 : 12) + scope.loginLimits.reduce(0, +)), text
         ) { output, _ in try PostgresActivity(output, logins: scope.logins) }
     }
 

@@ -5,8 +5,9 @@
 # line begins with a word that says what it is about, or with the time of a log record.
 #
 # Parameters: `programs`, the directory of PostgreSQL's versions; `activity_sql`; `database_sql` and `login_sql`, which
-# may be empty; `login_seconds`, the time for the logins; `on_standby`, or `false` to try them only on a primary;
-# `in_all_databases`, or `false` to run `database_sql` only where there are unlogged relations; `fence_program`.
+# may be empty; `login_limits`, the seconds for each attempt at the logins; `on_standby`, or `false` to try them only on
+# a primary; `in_all_databases`, or `false` to run `database_sql` only where there are unlogged relations;
+# `fence_program`.
 
 query() { # SECONDS [ARGUMENT…]
     seconds=$1
@@ -72,8 +73,8 @@ report_logins() {
     [ "$status" = 0 ] || { echo 'untried '; return; }
     [ -n "$login_sql" ] && { $on_standby || [ ! -e "$PGDATA/standby.signal" ]; } || return
     # The second attempt finds out whether the first one is waiting for a lock.
-    for spare in 2 1; do
-        said=$(printf '%s\\echo entered all\n' "$login_sql" | query $((login_seconds + spare)) -d postgres -v ON_ERROR_STOP=1 2>&1)
+    for limit in $login_limits; do
+        said=$(printf '%s\\echo entered all\n' "$login_sql" | query "$limit" -d postgres -v ON_ERROR_STOP=1 2>&1)
         case $?:$said in 124:* | *"timeout expired"*) ;; *) break ;; esac
     done
     printf '%s\n' "$said" | awk '
