@@ -53,10 +53,19 @@ struct ImportCommand: AsyncParsableCommand {
             throw Failure(problem.text.safeForTerminal)
         }
         let known = search.known
-        let databases = try await ReadingSession.using(known) { session in
-            guard let question = known.databaseNames(observed) else { return [String]() }
-            return await session.nodes.ask(question).value ?? []
+        let names = try await ReadingSession.using(known) { session -> Reading<[String]> in
+            guard let question = known.databaseNames(observed) else {
+                return .unreachable("no member is running")
+            }
+            return await session.nodes.ask(question)
         }
+        if let reason = names.reason {
+            Console.warn([
+                "the databases could not be listed, so check postgres.database, and declare the"
+                    + " roles and databases yourself: \(observed.redactor().redact(reason).safeForTerminal)"
+            ])
+        }
+        let databases = names.value ?? []
         if !databases.isEmpty, let question = known.catalog(of: databases, observed) {
             observed.catalog = try await ReadingSession.using(known) {
                 await $0.nodes.ask(question)
