@@ -105,6 +105,41 @@ struct SavedObservationTests {
         }
     }
 
+    @Test("the schema describes each stored property, also one that the samples leave out")
+    func everyProperty() throws {
+        let root = try JSONSchema.published("observation").root
+        let definitions = root["$defs"]
+        let reading = root["properties"]?["observed"]?["properties"]?["catalog"]
+        let catalog = reading?["oneOf"]?.array?.first?["properties"]?["known"]
+        let roles = catalog?["properties"]?["roles"]?["additionalProperties"]
+        let databases = catalog?["properties"]?["databases"]?["additionalProperties"]
+        let node = definitions?["node"]?["properties"]
+        func undescribed(_ value: Any, _ schema: JSONValue?) -> [String] {
+            Mirror(reflecting: value).children.compactMap(\.label)
+                .filter { schema?["properties"]?[$0] == nil }
+        }
+        func decoded<Value: Decodable>(_ type: Value.Type, _ json: String) throws -> Value {
+            try JSONDecoder().decode(type, from: Data(json.utf8))
+        }
+        let server = try #require(observed.nodes["hil-1"]?.value)
+        let member = try #require(observed.members["postgres-1"]?.value)
+        let image = try decoded(ObservedImage.self, #"{"id": "i1"}"#)
+        let capacity = try decoded(ServerCapacity.self, "{}")
+        let certificates = try decoded(HeldCertificates.self, #"{"own": {}, "trusted": {}}"#)
+        #expect(undescribed(server, definitions?["node"]) == [])
+        #expect(undescribed(member, definitions?["member"]) == [])
+        #expect(undescribed(Self.busy, definitions?["postgres"]) == [])
+        #expect(undescribed(image, node?["images"]?["additionalProperties"]) == [])
+        #expect(undescribed(capacity, node?["capacity"]) == [])
+        #expect(undescribed(certificates, node?["certificates"]) == [])
+        #expect(undescribed(ObservedCatalog(), catalog) == [])
+        #expect(undescribed(ObservedCatalog.Role(), roles) == [])
+        #expect(undescribed(ObservedCatalog.Database(owner: "app"), databases) == [])
+        // These two are never saved.
+        #expect(
+            undescribed(server.containers[0], definitions?["container"]) == ["madeWith", "extras"])
+    }
+
     @Test("what Postgres says must be in the file without secrets, and in none for others")
     func postgres() throws {
         var observed = observed
