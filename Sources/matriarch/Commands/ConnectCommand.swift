@@ -18,7 +18,7 @@ struct ConnectCommand: AsyncParsableCommand {
 
               matriarch connect cluster.yaml
               matriarch connect cluster.yaml --for django
-              (umask 077; matriarch connect cluster.yaml --for psycopg --show-password > .env)
+              (umask 077; matriarch connect --for psycopg --show-password > .env)
               matriarch connect cluster.yaml --direct --format libpq
               matriarch connect cluster.yaml --format prometheus
             """)
