@@ -164,7 +164,8 @@ extension LabTests {
 
             try Lab.lab("reset", "node-1", "node-2", "node-3")
             try restore("--to", "latest", "--in-place")
-            try DefaultCluster.apply(manifest)
+            // The restore has left out the services, whose ports this apply opens on a running cluster.
+            try DefaultCluster.apply(manifest, "--accept", "open-ports")
             try expectRows("1 2")
             try DefaultCluster.waitUntilHealthy()
         }
