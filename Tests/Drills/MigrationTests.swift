@@ -208,7 +208,7 @@ extension LabTests {
             let manifest = try prepare(scale: 1).replacing(
                 "pool_mode: transaction", "pool_mode: session")
             defer { try? sourceServer("stop") }
-            try DefaultCluster.apply(manifest)
+            try DefaultCluster.apply(manifest, "--accept", "pool-mode")
             try DefaultCluster.command(
                 "migrate start", "--yes", "--accept", "replica-identity", "--accept",
                 "source-logins")
@@ -227,7 +227,7 @@ extension LabTests {
             }
             try DefaultCluster.command("migrate verify")
             try DefaultCluster.command("migrate finish", "--yes")
-            try DefaultCluster.apply(try Manifest("lab-default"))
+            try DefaultCluster.apply(try Manifest("lab-default"), "--accept", "pool-mode")
         }
 
         /// A client of the pooler that repeats a query in one session, and exits when it is disconnected.
