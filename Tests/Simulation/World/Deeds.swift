@@ -43,8 +43,11 @@ extension World {
             deed.isHarmless = deed.ill.contains(MemberName(address.service.rawValue))
         case .removeFiles(let paths):
             let services = servers[node]?.containers.keys.map { "env/\($0)." } ?? []
-            deed.isHarmless = !paths.contains { path in
-                !path.hasPrefix("env/") || services.contains { path.hasPrefix($0) }
+            let isFenced = servers[node]?.containers.values.contains { $0.spec.mounts.hasFence }
+            deed.isHarmless = paths.allSatisfy { path in
+                path == Fence.path
+                    ? isFenced == false
+                    : path.hasPrefix("env/") && !services.contains { path.hasPrefix($0) }
             }
         default: break
         }
