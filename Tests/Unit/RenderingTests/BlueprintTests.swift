@@ -392,6 +392,6 @@ struct BlueprintTests {
         #expect(DatabaseText.literal(#"a\'b"#) == #" E'a\\''b'"#)
         #expect(
             DatabaseText.address("c\"m' \\ $x :v\né")
-                == "'postgresql:///c%22m%27%20%5C%20%24x%20%3Av%0A%C3%A9'")
+                == "postgresql:///c%22m%27%20%5C%20%24x%20%3Av%0A%C3%A9")
     }
 }

@@ -33,7 +33,7 @@ package struct Clone: DeclaredPart {
                 let tables = names.map {
                     (["public"] + $0).suffix(2).map(DatabaseText.identifier).joined(separator: ".")
                 }
-                return "\\connect -reuse-previous=on 'postgresql:///\(database.percentEncoded)'\n"
+                return DatabaseText.connectLine(to: database)
                     + "TRUNCATE \(tables.joined(separator: ", "));\n"
             }.joined()
     }

@@ -47,8 +47,7 @@ extension PostgresActivity {
             ]),
             "login_sql": scope.logins.enumerated().map { number, name in
                 login.text(with: [
-                    "number": number, "name": name,
-                    "uri": "postgresql:///" + name.percentEncoded(keeping: "_"),
+                    "number": number, "name": name, "uri": DatabaseText.address(name),
                 ])
             }.joined(),
             "login_limits": scope.loginLimits.map(String.init).joined(separator: " "),

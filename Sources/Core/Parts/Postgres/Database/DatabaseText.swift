@@ -104,7 +104,7 @@ struct DatabaseText {
     }
 
     static func connect(to database: String) -> String {
-        "\\connect -reuse-previous=on \(address(database))\n" + settings
+        connectLine(to: database) + settings
     }
 
     /// What parts make in the database.
@@ -224,9 +224,14 @@ struct DatabaseText {
         return quoted + "'"
     }
 
-    /// The argument of `\connect`: an address, whose percent-encoding leaves nothing for psql to
-    /// read as a quote, a variable or the end of its line.
+    /// Names a database for psql. The percent-encoding leaves nothing that psql or libpq could read as a quote, a
+    /// variable, an option or the end of a line.
     static func address(_ database: String) -> String {
-        "'postgresql:///\(database.percentEncoded)'"
+        "postgresql:///" + database.percentEncoded
+    }
+
+    /// The line of a psql script that changes to another database.
+    static func connectLine(to database: String) -> String {
+        "\\connect -reuse-previous=on '\(address(database))'\n"
     }
 }

@@ -46,7 +46,7 @@ enum SuperuserSQL {
     ) -> Question<Answer> {
         let program = ServerProgram.readingPostgres(PackageResources.reading_query_sh).text(with: [
             "programs": Spilo.paths.programs, "query": query,
-            "database": "postgresql:///" + database.percentEncoded,
+            "database": DatabaseText.address(database),
         ])
         return Question(on: node, within: .seconds(30), read: read) {
             "exec docker exec \(try ShellWord.quote(container)) sh -c \(try ShellWord.quote(program))\n"
