@@ -59,13 +59,13 @@ struct ImportCommand: AsyncParsableCommand {
             }
             return await session.nodes.ask(question)
         }
-        if let reason = names.reason {
-            Console.warn([
-                "the databases could not be listed, so check postgres.database, and declare the"
-                    + " roles and databases yourself: \(observed.redactor().redact(reason).safeForTerminal)"
+        guard let databases = names.value else {
+            let reason = observed.redactor().redact(names.reason ?? "").safeForTerminal
+            throw Failure([
+                "nothing was written, because the databases could not be listed: \(reason)",
+                "Check that `psql -U postgres` works in the leader's container, and import again.",
             ])
         }
-        let databases = names.value ?? []
         if !databases.isEmpty, let question = known.catalog(of: databases, observed) {
             observed.catalog = try await ReadingSession.using(known) {
                 await $0.nodes.ask(question)

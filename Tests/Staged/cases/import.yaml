@@ -345,3 +345,12 @@ run: >-
   && matriarch plan found.yaml --detailed-exitcode'
 has: matches the manifest
 exit: 0
+---
+right: A cluster whose databases are unknown is not imported as if it had none.
+cluster.yaml: {}
+world:
+  applied: cluster.yaml
+  docker: { databases: [] }
+run: sh -c 'matriarch import root@192.0.2.1 --node root@192.0.2.2 --node root@192.0.2.3 --yes -o found.yaml; echo "status $?"; ls'
+has: ["the databases could not be listed: .*statement timeout", status 1]
+lacks: [found.yaml]
