@@ -156,10 +156,11 @@ extension ProblemCode {
         kinds: [.unasked],
         cause: """
             Matriarch could not query the leader's connections, transactions and replication \
-            slots, so problems with them go unreported. The message gives the reason. The query \
-            needs PostgreSQL 13 or later and the role `postgres`.
+            slots, or could not finish its logins to the declared databases, so problems with \
+            them go unreported. The message gives the reason. The query needs PostgreSQL 13 or \
+            later and the role `postgres`.
 
-            `status` reports this as a warning.
+            `status` reports this as a warning. `restore --forget` and `verify --failover` refuse to start.
             """,
         remedy: """
             Check that the leader responds to `matriarch psql cluster.yaml -- -c 'select 1'`. If \

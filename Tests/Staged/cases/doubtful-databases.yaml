@@ -17,7 +17,7 @@ world:
   postgres:
     sql: [CREATE DATABASE a, CREATE DATABASE b, ALTER SYSTEM SET post_auth_delay = 1, SELECT pg_reload_conf()]
 run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
-has: "could not be checked: the superuser's session in"
+has: "not deleted, because not all databases of postgres-1 could be checked"
 ---
 right: A login that a rule refuses leaves the later databases unchecked.
 cluster.yaml: { postgres: { databases: { a: {}, b: {} } } }
@@ -29,8 +29,14 @@ world:
       - CREATE DATABASE b
       - COPY (SELECT 1) TO PROGRAM 'cat > /dev/null; sed -i "1i local a postgres reject" pg_hba.conf'
       - SELECT pg_reload_conf()
-run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
-has: "could not be checked: the superuser's session in a was refused"
+run: >-
+  sh -c 'matriarch status cluster.yaml;
+  matriarch restore cluster.yaml --forget --dry-run --accept data-loss;
+  matriarch verify cluster.yaml --failover --dry-run --accept outage'
+has:
+  - statistics-unavailable
+  - "not deleted, because not all databases of postgres-1 could be checked: the superuser's session in a was refused"
+  - did not start, because not all databases
 ---
 right: A reading that fails before its look for damaged pages proves nothing.
 cluster.yaml: {}

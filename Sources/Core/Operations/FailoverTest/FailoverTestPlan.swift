@@ -51,6 +51,9 @@ struct FailoverTestPlan: Equatable, Sendable {
                 "it needs a healthy cluster. \(status.verdict.summaryWithCause). See matriarch status"
             )
         }
+        if let gap = look.plan.concerns.first(where: { $0.code == .statisticsUnavailable }) {
+            throw refusal("\(gap.text). See matriarch status")
+        }
         self.leader = leader
         replicas = members.filter { $0 != leader }
         candidates = look.successors.ready

@@ -10,16 +10,12 @@ package struct ForgetOldData: Sendable {
     /// Why the current data is not known to be usable; `nil` if it is.
     private static func doubt(about look: Look) -> String? {
         guard look.plan.health == .healthy else { return "the cluster is not healthy" }
+        guard look.leaderStatistics.value != nil else {
+            return "the leader's databases could not be checked"
+        }
         // Other critical concerns do not count, because this may be what frees a full disk.
-        let damage = look.plan.concerns.first {
-            $0.code == .dataCorruption || $0.code == .databaseClosed
-        }
-        if let damage { return damage.text }
-        let unchecked = "the leader's databases could not be checked"
-        guard let activity = look.leaderStatistics.value else { return unchecked }
-        return activity.uncheckedDatabase.map {
-            "\(unchecked): the superuser's session in \($0) was refused, ended or too slow"
-        }
+        let doubts: Set<ProblemCode?> = [.dataCorruption, .databaseClosed, .statisticsUnavailable]
+        return look.plan.concerns.first { doubts.contains($0.code) }?.text
     }
 
     package func run(by runner: OperationRunner) async throws {

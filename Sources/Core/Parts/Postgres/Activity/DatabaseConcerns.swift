@@ -76,6 +76,13 @@ extension Concerns {
                     quote: quote, remedy: remedy, comesBeforePlan: true)
             }
         }
+        if let name = activity.uncheckedDatabase {
+            tell(
+                code: .statisticsUnavailable, .unasked, .warning, of: .member(leader.service),
+                "not all databases of \(leader) could be checked: the superuser's session in"
+                    + " \(name) was refused, ended or too slow",
+                remedy: "try the login: matriarch psql --database \(ShellWord.quoted(name))")
+        }
         guard let mismatch = activity.collationMismatches?.first else { return }
         let names = (activity.collationMismatches ?? []).flatMap(\.databases).sorted()
         tell(
