@@ -24,8 +24,8 @@ private struct Container: NodeReader {
         }
     }
 
-    func activity() async -> Reading<PostgresActivity> {
-        await ask(PostgresActivity.inspection().question(in: ["4f1c"], on: "node-1"))
+    func activity(_ scope: PostgresActivity.Scope = .init()) async -> Reading<PostgresActivity> {
+        await ask(PostgresActivity.inspection(scope).question(in: ["4f1c"], on: "node-1"))
     }
 }
 
@@ -397,6 +397,34 @@ private struct Container: NodeReader {
     func uncheckedDatabase(output: String, name: String?) throws {
         #expect(
             try PostgresActivity(output.bytes, logins: ["shop", "crm"]).uncheckedDatabase == name)
+    }
+
+    @Test(
+        "logins are tried on a primary, and on a standby only where the leader is one",
+        arguments: [(false, false, "shop"), (true, false, nil), (true, true, "shop")]
+            as [(Bool, Bool, String?)])
+    func loginsOnStandby(isStandby: Bool, hasStandbyLeader: Bool, failed: String?) async throws {
+        let folder = try emptyMember(
+            psql: """
+                case $(cat) in
+                    *'entered all'*) printf 'entering 0\\nFATAL:  no file\\n'; exit 2 ;;
+                    *) echo '{}' ;;
+                esac
+                """)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        if isStandby { try Data().write(to: folder.appending(path: "standby.signal")) }
+        let activity = await Container(folder: folder).activity(
+            .init(withSize: false, database: "shop", hasStandbyLeader: hasStandbyLeader))
+        #expect(try #require(activity.value).failedLogin?.database == failed)
+    }
+
+    @Test(
+        "the time for logins grows with the databases, unless the reading has a deadline",
+        arguments: [(1, false, [2, 1]), (200, false, [10, 51]), (200, true, [7, 1])])
+    func loginLimits(databases: Int, isUrgent: Bool, seconds: [Int]) {
+        let scope = PostgresActivity.Scope(
+            otherDatabases: (1...databases).map { "db\($0)" }, isUrgent: isUrgent)
+        #expect(scope.loginLimits == seconds)
     }
 
     private func emptyMember(psql: String) throws -> URL {

@@ -28,7 +28,7 @@ extension PostgresActivity {
 
         /// The seconds for each attempt at the logins. A login that waits for a lock uses up the first attempt, so
         /// only the second one, which detects that, has enough time for a slow server.
-        fileprivate var loginLimits: [Int] {
+        var loginLimits: [Int] {
             let count = logins.count
             return isUrgent ? [2 + min(count / 25, 5), 1] : [2 + count / 25, 1 + count / 4]
         }
