@@ -11,11 +11,19 @@ run: >-
 has: ["not deleted, because logins to the database other fail", it needs a healthy cluster]
 ---
 right: Logins that ran out of time do not count as successful.
-cluster.yaml: { postgres: { databases: { a: {}, b: {} } } }
+cluster.yaml: { postgres: { databases: { a: {}, b: {}, c: {}, d: {}, e: {}, f: {} } } }
 world:
   applied: cluster.yaml
   postgres:
-    sql: [CREATE DATABASE a, CREATE DATABASE b, ALTER SYSTEM SET post_auth_delay = 1, SELECT pg_reload_conf()]
+    sql:
+      - CREATE DATABASE a
+      - CREATE DATABASE b
+      - CREATE DATABASE c
+      - CREATE DATABASE d
+      - CREATE DATABASE e
+      - CREATE DATABASE f
+      - ALTER SYSTEM SET post_auth_delay = 1
+      - SELECT pg_reload_conf()
 run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
 has: "not deleted, because not all databases of postgres-1 could be checked"
 ---

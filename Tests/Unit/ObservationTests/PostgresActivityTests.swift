@@ -420,7 +420,7 @@ private struct Container: NodeReader {
 
     @Test(
         "the time for logins grows with the databases, unless the reading has a deadline",
-        arguments: [(1, false, [2, 1]), (200, false, [10, 51]), (200, true, [7, 1])])
+        arguments: [(1, false, [2, 5]), (200, false, [10, 55]), (200, true, [7, 1])])
     func loginLimits(databases: Int, isUrgent: Bool, seconds: [Int]) {
         let scope = PostgresActivity.Scope(
             otherDatabases: (1...databases).map { "db\($0)" }, isUrgent: isUrgent)

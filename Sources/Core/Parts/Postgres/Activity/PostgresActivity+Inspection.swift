@@ -30,7 +30,7 @@ extension PostgresActivity {
         /// only the second one, which detects that, has enough time for a slow server.
         var loginLimits: [Int] {
             let count = logins.count
-            return isUrgent ? [2 + min(count / 25, 5), 1] : [2 + count / 25, 1 + count / 4]
+            return isUrgent ? [2 + min(count / 25, 5), 1] : [2 + count / 25, 5 + count / 4]
         }
     }
 
