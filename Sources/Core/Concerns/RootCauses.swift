@@ -96,7 +96,8 @@ struct RootCauses: Stage {
                 needsLeader($0) || $0.isAboutUnseenBackups
                     || $0.code == .patroniNotResponding && $0.object == silent
             }
-        case .statisticsUnavailable?: return { $0.isAboutUnseenBackups }
+        case .statisticsUnavailable? where situation.health.leading?.activity?.isKnown != true:
+            return { $0.isAboutUnseenBackups }
         case .connectionsExhausted? where cause.level == .critical:
             return cause.object == situation.health.leader.map { .member($0.service) }
                 ? isClient : nil

@@ -52,7 +52,7 @@ world:
   applied: cluster.yaml
   postgres: { sql: [ALTER VIEW pg_hba_file_rules RENAME TO other_rules] }
 run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
-has: the leader's databases could not be checked
+has: "not deleted, because not all databases of postgres-1 could be checked: a query failed"
 ---
 right: Databases that accept logins let the old data go.
 cluster.yaml: { postgres: { databases: { a: {}, b: {} } } }

@@ -77,11 +77,14 @@ extension Concerns {
             }
         }
         if let name = activity.uncheckedDatabase {
+            let cause =
+                name == "postgres"
+                ? "a query failed or timed out"
+                : "the superuser's session in \(name) was refused, ended or too slow"
             tell(
                 code: .statisticsUnavailable, .unasked, .warning, of: .member(leader.service),
-                "not all databases of \(leader) could be checked: the superuser's session in"
-                    + " \(name) was refused, ended or too slow",
-                remedy: "try the login: matriarch psql --database \(ShellWord.quoted(name))")
+                "not all databases of \(leader) could be checked: \(cause)",
+                remedy: "check the server's load, and the log: matriarch logs \(leader) --errors")
         }
         guard let mismatch = activity.collationMismatches?.first else { return }
         let names = (activity.collationMismatches ?? []).flatMap(\.databases).sorted()
