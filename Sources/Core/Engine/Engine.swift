@@ -107,6 +107,11 @@ package struct Engine: Sendable {
                 await time.sleep(for: .seconds(1))
                 last = try await look()
             }
+            let reconnected = time.now + .seconds(30)
+            while last.awaitsStream(after: current.plan.steps.map(\.done)), time.now < reconnected {
+                await time.sleep(for: .seconds(1))
+                last = try await look()
+            }
             let isNoted = await noteWithoutEffect(report, current, lock, seeing: last.observed)
             if isNoted { last = try await look() }
             // On busy servers, one probe that timed out must not fail an apply whose steps succeeded.

@@ -3,6 +3,19 @@ import Testing
 
 /// The mildest repair that works, by evidence, and what stops every plan.
 @Suite struct RepairTests {
+    /// A recovery failed although every step had succeeded, because its new replica had not reconnected yet.
+    @Test("an apply waits for a replica that it started and that has lost its stream again")
+    func lostStream() throws {
+        var world = try converged()
+        func awaits(_ name: MemberName) throws -> Bool {
+            try world.look().awaitsStream(after: [.memberHealthy(name, maxLag: ByteCount(0))])
+        }
+        #expect(try !awaits("postgres-3"))
+        world.change("postgres-3") { $0.replicationState = "in archive recovery" }
+        #expect(try awaits("postgres-3"))
+        #expect(try !awaits("postgres-2"))
+    }
+
     /// The switchover had happened, and an apply waited for ten minutes, with its lock.
     @Test("a switchover must not wait long for another replica that the new leader refuses")
     func refusedByNewLeader() throws {

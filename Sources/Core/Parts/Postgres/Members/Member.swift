@@ -173,6 +173,12 @@ package struct Member: CustomStringConvertible, Sendable {
 
     var mayLeaveArchive: Bool { mayRecover && lastState == .inArchiveRecovery }
 
+    /// Whether PostgreSQL runs without a stream. Patroni calls that archive recovery where there is an archive.
+    var seeksStream: Bool {
+        guard case .notStreaming(_, let state) = state else { return false }
+        return state == .running || state == .inArchiveRecovery
+    }
+
     /// Its log says why it does not stream. If that has passed, it streams within seconds.
     var isHeldUp: Bool {
         guard case .notStreaming(_, let state) = state, let activity, activity.complaint != nil

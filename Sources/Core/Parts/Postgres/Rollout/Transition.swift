@@ -26,7 +26,7 @@ package enum Transition {
                 // A clone, a replay of a log may take hours: they are not waited for. Whoever streams on another
                 // timeline than a new leader's is about to follow it.
                 [.starting, .restarting, .stopping, .streaming].contains(state)
-                    || state == .running && leaderIsNew(health)
+                    || member.seeksStream && leaderIsNew(health)
                     ? "\(name) \(reason)" : nil
             case .unreachable:
                 member.hasStarted(within: opening, on: nil) ? "\(name) has just started" : nil
@@ -82,6 +82,21 @@ package enum Transition {
     private static func awaitsElection(_ health: ClusterHealth, _ topology: Topology?) -> Bool {
         health.leaders.isEmpty && health.observed.nodes.values.allSatisfy { $0.value != nil }
             && LeaderElection(health, topology).obstacle == nil
+    }
+}
+
+extension Look {
+    /// Whether a replica has lost its stream again since a step saw it healthy. It tries the archive and pauses before
+    /// it reconnects.
+    func awaitsStream(after conditions: [Condition]) -> Bool {
+        conditions.contains { condition in
+            switch condition {
+            case .memberHealthy(let name, _), .noPendingRestart(let name, _),
+                .restarted(let name, _, _):
+                health[name].seeksStream
+            default: false
+            }
+        }
     }
 }
 
