@@ -63,7 +63,7 @@ struct ImportCommand: AsyncParsableCommand {
             let reason = observed.redactor().redact(names.reason ?? "").safeForTerminal
             throw Failure([
                 "nothing was written, because the databases could not be listed: \(reason)",
-                "Check that `psql -U postgres` works in the leader's container, and import again.",
+                "Check that the user postgres can query the leader in its container, and import again.",
             ])
         }
         if !databases.isEmpty, let question = known.catalog(of: databases, observed) {
