@@ -98,17 +98,17 @@ package struct Engine: Sendable {
                 }
             }
             var last = try await look()
+            let reconnected = time.now + .seconds(30)
+            while last.awaitsStream(after: current.plan.steps.map(\.done)), time.now < reconnected {
+                await time.sleep(for: .seconds(1))
+                last = try await look()
+            }
             // Patroni applies parameters and chooses a synchronous standby in its next loop.
             let late = time.now + .seconds(last.observed.turn + 5)
             while last.awaitsParameters(of: current)
                 || session.goal.policy.appliesManifest && last.awaitsSynchronousStandby,
                 time.now < late
             {
-                await time.sleep(for: .seconds(1))
-                last = try await look()
-            }
-            let reconnected = time.now + .seconds(30)
-            while last.awaitsStream(after: current.plan.steps.map(\.done)), time.now < reconnected {
                 await time.sleep(for: .seconds(1))
                 last = try await look()
             }

@@ -14,6 +14,8 @@ import Testing
         world.change("postgres-3") { $0.replicationState = "in archive recovery" }
         #expect(try awaits("postgres-3"))
         #expect(try !awaits("postgres-2"))
+        #expect(
+            try world.look().awaitsStream(after: [.streaming("postgres-3", maxLag: ByteCount(0))]))
     }
 
     /// The switchover had happened, and an apply waited for ten minutes, with its lock.

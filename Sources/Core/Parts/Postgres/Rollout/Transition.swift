@@ -91,7 +91,8 @@ extension Look {
     func awaitsStream(after conditions: [Condition]) -> Bool {
         conditions.contains { condition in
             switch condition {
-            case .memberHealthy(let name, _), .noPendingRestart(let name, _),
+            case .memberHealthy(let name, _), .streaming(let name, _),
+                .noPendingRestart(let name, _),
                 .restarted(let name, _, _):
                 health[name].seeksStream
             default: false
