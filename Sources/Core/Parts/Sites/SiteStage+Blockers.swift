@@ -38,7 +38,7 @@ extension SiteStage {
                     + " \(Self.promotion(of: other.name)). If it is lost too, remove it from sites.manifests."
             )
         case .standby where other.role == .primary || pair.stoppedBySwitch != nil:
-            guard !situation.options.includesOtherSite else { return }
+            guard !situation.options.includesOtherSite, !blocksSwitch else { return }
             draft.block(
                 code: .siteSwitchPending, own.name, seen: "it is still a standby",
                 expected: "the switch, which is part of the plan of \(other.name)",

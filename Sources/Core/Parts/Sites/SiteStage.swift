@@ -25,6 +25,12 @@ struct SiteStage {
             && !situation.isFirstStart
     }
 
+    /// Whether the other site's plan cannot finish or revert a switch before this plan has started a member.
+    var blocksSwitch: Bool {
+        pair.stoppedBySwitch?.name == own.name && own.contact == nil
+            && own.members.contains(where: \.member.isStopped)
+    }
+
     /// Adds the blockers, and stops a superseded site before anything else happens.
     func prepare() {
         refuseLayout()
@@ -51,7 +57,11 @@ struct SiteStage {
             copyPrimarySite(because: reason)
         } else if let stopped = pair.stoppedBySwitch {
             guard pair.isDeclaredStandby || stopped.name == own.name else { return false }
-            if pair.isDeclaredStandby { finishSwitch(of: stopped) }
+            if pair.isDeclaredStandby {
+                finishSwitch(of: stopped)
+            } else if blocksSwitch {
+                startStoppedMembers()
+            }
         } else if own.record.isSwitching {
             // After a revert of a finished promotion, the other site's plan resumes this one, and switches back.
             if pair.isDeclaredStandby || ownRole != .standby || other.role != .primary {
@@ -132,19 +142,24 @@ struct SiteStage {
     private func resume(
         _ site: ClusterName, keepsRecord: Bool = false, done: Condition = .commandSucceeded
     ) {
-        let cause = Cause.broken("an interrupted switch has left Patroni paused")
-        // A paused Patroni starts no PostgreSQL, and only a running one can be resumed.
-        for place in own.members where site == own.name && place.member.isStopped {
-            guard let member = draft.topology.member(place.member.name) else { continue }
-            draft.add(
-                "start:\(member.name)", .member(.start, member), because: [cause], in: .members,
-                done: .commandSucceeded)
-        }
+        if site == own.name { startStoppedMembers() }
         draft.add(
             "resume:\(site)",
             .task(ChangeSite(verb: .resume(keepsRecord: keepsRecord), site: site)),
-            because: [cause], in: .members, done: done)
+            because: [Self.leftPaused], in: .members, done: done)
     }
+
+    /// A paused Patroni starts no PostgreSQL, and only a running one can be resumed.
+    private func startStoppedMembers() {
+        for place in own.members where place.member.isStopped {
+            guard let member = draft.topology.member(place.member.name) else { continue }
+            draft.add(
+                "start:\(member.name)", .member(.start, member), because: [Self.leftPaused],
+                in: .members, done: .commandSucceeded)
+        }
+    }
+
+    private static let leftPaused = Cause.broken("an interrupted switch has left Patroni paused")
 
     // MARK: - A forced promotion
 
