@@ -25,7 +25,7 @@ world:
       - ALTER SYSTEM SET post_auth_delay = 1
       - SELECT pg_reload_conf()
 run: matriarch restore cluster.yaml --forget --dry-run --accept data-loss
-has: "not deleted, because not all databases of postgres-1 could be checked"
+has: "not deleted, because not all databases of postgres-1 could be checked: the superuser's session in"
 ---
 right: A login that a rule refuses leaves the later databases unchecked.
 cluster.yaml: { postgres: { databases: { a: {}, b: {} } } }
